@@ -4,6 +4,7 @@ import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { type ActivityKind, activities } from '../../services/activities/catalog.ts'
 import { loadChallenge } from '../../services/challenges/catalog.ts'
+import { verdictFor } from '../../services/challenges/challenge.ts'
 import { SoloChallenge } from '../../services/challenges/solo-challenge.ts'
 import { loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
@@ -126,7 +127,7 @@ export class SwarmSoloChallenge extends LitElement {
       const screen = html`<div class="screen stack">${renderCard(options)}</div>`
       return { screen, announcements: announcementsOf(options) }
     }
-    const verdict = challenge.verdictOf(result)
+    const verdict = verdictFor(challenge, result)
     const own = [card.question, card.feedback?.text ?? '', ...(card.notes ?? [])].filter(Boolean).join(' ')
     const other = game === 1 ? 2 : 1
     return {

@@ -22,10 +22,15 @@ import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { type GroupCommandOptions, type GroupsViewOptions, renderCommands, renderSplitFields } from './groups-view.ts'
 import { markdown } from './markdown.ts'
 
+/** More students are only counted. */
+const namedMax = 6
+
 export interface StepPanelOptions extends GroupsViewOptions, GroupCommandOptions {
   readonly player: LessonPlayer
   readonly director: ActivityDirector
   command(command: StageCommand): void
+  /** The names of the students who have a turn in the current game. */
+  readonly deciding: readonly string[]
   readonly lab: SwarmLab | null
   readonly hasLabPanels: boolean
   showLabPanels(isShown: boolean): void
@@ -88,13 +93,15 @@ function renderActivity(activity: ClassActivity, options: StepPanelOptions): Tem
 }
 
 /** The controls of a running game are on the stage, so that the projector has them too. */
-function renderChallenge({ session, command, t }: StepPanelOptions): TemplateResult | typeof nothing {
+function renderChallenge({ session, command, deciding, t }: StepPanelOptions): TemplateResult | typeof nothing {
   const { challenge, mayType } = session.lesson
   if (challenge === null) return nothing
+  const names = deciding.length > namedMax ? deciding.length : new Intl.ListFormat(t.language).format(deciding)
   return html`<section class="activity"><h3>${t('This game')}</h3>
     <p class="quiet small">${t('A round ends when everyone has decided or its timer runs out. Latecomers play in the next game.')}</p>
     <button type="button" aria-disabled=${challenge.phase === 'rules'} @click=${() => challenge.phase !== 'rules' && command('restart')}>${t('Clear and restart')}</button>
     ${challenge.kind === 'document' ? renderCheckbox(t('Students may type text'), mayType, mayType => session.change({ mayType })) : nothing}
+    ${deciding.length === 0 ? nothing : html`<p class="deciding">${t('Still deciding: {names}', { names })}</p>`}
   </section>`
 }
 

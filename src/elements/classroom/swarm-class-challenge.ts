@@ -3,7 +3,7 @@
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import { loadChallenge } from '../../services/challenges/catalog.ts'
-import type { Challenge, Result } from '../../services/challenges/challenge.ts'
+import { type Challenge, type Result, verdictFor } from '../../services/challenges/challenge.ts'
 import { extensionMs } from '../../services/challenges/referee.ts'
 import { type ClassChallenge, placeOf } from '../../services/classroom/challenges/class-challenge.ts'
 import { namesFor, resultFor, type Viewer } from '../../services/classroom/challenges/class-result.ts'
@@ -166,13 +166,16 @@ export class SwarmClassChallenge extends LitElement {
   ): CardOptions<unknown> | null {
     const { t, lesson } = viewer
     const { seat } = game
-    const card = seat?.table.seat(seat.number)?.card(namesFor(viewer))
+    const card = seat?.table.seat(seat.number)?.card(namesFor(viewer), resultFor(game.challenge, viewer))
     if (!seat || !card) return null
     const { table, number } = seat
     const isPlaying = run.phase === 'playing'
     const notices = [
       run.isPaused && t('The instructor has paused the game.'),
       joined.session.instructor === null && t('The game continues when the instructor is back.'),
+      table.isSilent(number) &&
+        lesson.hasTimers &&
+        t('You have missed two turns, so rounds may end without you. Choose to rejoin.'),
       table.hasMissedTurn(number) && t('Your last turn ran out, and the game went on without your choice.'),
     ]
     return {
@@ -188,7 +191,7 @@ export class SwarmClassChallenge extends LitElement {
   }
 
   #resultScreen(challenge: Challenge, run: ClassChallenge, result: Result<unknown>): Screen {
-    const verdict = challenge.verdictOf(result)
+    const verdict = verdictFor(challenge, result)
     return {
       content: html`<swarm-challenge-result .kind=${run.kind} .result=${result} .verdict=${verdict}></swarm-challenge-result>`,
       announcements: [verdict.headline, verdict.caption],

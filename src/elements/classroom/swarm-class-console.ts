@@ -247,6 +247,7 @@ export class SwarmClassConsole extends LitElement {
       player: this.controls.player,
       director: this.controls.director,
       command: this.#command,
+      deciding: this.controls.challenges.deciding.map(this.joined.nameOf),
       hasLabPanels: this.hasLabPanels ?? session.lesson.step.isAside,
       showLabPanels: isShown => (this.hasLabPanels = isShown),
       skippedGroups: this.skippedGroups,

@@ -49,7 +49,7 @@ export interface SeatContext<Message> {
 
 /**
  * One participant, with its node. A seat is deterministic, because a reload replays its inputs. Only `enter`, `move`,
- * `receive` and `timeOut` may change it or draw from `context.random`.
+ * `missedMove`, `receive` and `timeOut` may change it or draw from `context.random`.
  */
 export interface Seat<P extends Parts> {
   /** Called for every step in order, even if the device was away and has to catch up. */
@@ -67,8 +67,8 @@ export interface Seat<P extends Parts> {
   readonly isWaiting?: boolean
   timeOut?(): void
   readonly report: P['report']
-  /** Shows only what this seat can know. */
-  card(context: NameContext): Card<P['move']>
+  /** Shows only what this seat can know. Once the game is over, it also gets the result, for its own group. */
+  card(context: NameContext, result?: Result<P['outcome']> | null): Card<P['move']>
 }
 
 export interface NameContext {
@@ -97,6 +97,8 @@ export interface Result<Outcome> extends NameContext {
   readonly first: Outcome | null
   /** The index of the group to show in detail. */
   readonly group: number
+  /** Someone ended the game before its last round. */
+  readonly isCutShort?: boolean
 }
 
 export interface Verdict {
@@ -132,6 +134,13 @@ export interface Challenge<P extends Parts = any> {
   /** `samples` are for the setup of the first group, and may be fewer than `baseline.runs`. */
   outcomeOf(groups: readonly Group<P['report']>[], samples: readonly P['sample'][]): P['outcome']
   verdictOf(result: Result<P['outcome']>): Verdict
+}
+
+/** A game that was cut short proves no point, so its caption makes none. */
+export function verdictFor<P extends Parts>(challenge: Challenge<P>, result: Result<P['outcome']>): Verdict {
+  const verdict = challenge.verdictOf(result)
+  if (!result.isCutShort) return verdict
+  return { ...verdict, caption: result.t('The game was ended early, so this shows only how far it had come.') }
 }
 
 /** Bots are always labeled as such. */

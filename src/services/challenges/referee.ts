@@ -28,7 +28,8 @@ export interface RefereeOptions<P extends Parts> {
   hasTimers(): boolean
   /** The position has changed, or the round has been extended. */
   onChange(): void
-  onOutcome(outcome: P['outcome']): void
+  /** `isCutShort` if `endGame` has skipped a round. */
+  onOutcome(outcome: P['outcome'], isCutShort: boolean): void
 }
 
 export class Referee<P extends Parts = any> {
@@ -44,6 +45,7 @@ export class Referee<P extends Parts = any> {
   #elapsedMs = 0
   #checkedMs = performance.now()
   #isEndingEarly = false
+  #isCutShort = false
   #isDone = false
 
   constructor(options: RefereeOptions<P>) {
@@ -105,7 +107,11 @@ export class Referee<P extends Parts = any> {
   #advance(): void {
     if (this.step.type === 'over') return this.#finish()
     const { challenge, groups, onChange } = this.#options
-    const isOver = () => this.#isEndingEarly || groups().every(group => challenge.isOver?.(group))
+    const isOver = () => {
+      if (groups().every(group => challenge.isOver?.(group))) return true
+      this.#isCutShort = this.#isEndingEarly
+      return this.#isCutShort
+    }
     this.#position = positionAfter(challenge, this.#position, isOver)
     this.#resetTime()
     onChange()
@@ -123,7 +129,7 @@ export class Referee<P extends Parts = any> {
     this.#isDone = true
     this.#stop()
     for (let count = this.#samples.length; count < samplesMin; count++) this.#simulate()
-    onOutcome(challenge.outcomeOf(groups(), this.#samples))
+    onOutcome(challenge.outcomeOf(groups(), this.#samples), this.#isCutShort)
   }
 
   /** Runs one game at a time, so that the page stays responsive. */

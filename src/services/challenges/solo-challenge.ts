@@ -22,6 +22,7 @@ interface Game {
   readonly referee: Referee
   readonly closed: AbortController
   outcome?: unknown
+  isCutShort?: boolean
 }
 
 export class SoloChallenge {
@@ -55,14 +56,14 @@ export class SoloChallenge {
 
   /** Null while the rules are shown. */
   cardIn(t: Translator): Card<unknown> | null {
-    return this.#game?.table.seat(ownSeat)?.card(namesIn(t)) ?? null
+    return this.#game?.table.seat(ownSeat)?.card(namesIn(t), this.resultIn(t)) ?? null
   }
 
   resultIn(t: Translator): Result<unknown> | null {
     const { game } = this
-    const outcome = this.#game?.outcome
+    const { outcome, isCutShort = false } = this.#game ?? {}
     if (outcome === undefined) return null
-    return { ...namesIn(t), game, outcome, first: game === 2 ? this.#firstOutcome : null, group: 0 }
+    return { ...namesIn(t), game, outcome, first: game === 2 ? this.#firstOutcome : null, group: 0, isCutShort }
   }
 
   showRules(game: GameNumber): void {
@@ -90,8 +91,8 @@ export class SoloChallenge {
         table.advanceTo(referee.position)
         onChange()
       },
-      onOutcome: outcome => {
-        started.outcome = outcome
+      onOutcome: (outcome, isCutShort) => {
+        Object.assign(started, { outcome, isCutShort })
         if (game === 1) this.#firstOutcome = outcome
         onChange()
       },

@@ -42,6 +42,8 @@ interface Player<P extends Parts> {
   readonly random: Random
   /** The last step whose turn ran out before the person had moved. */
   missedStep: number
+  /** The turns that have run out since the person last moved. */
+  missedCount: number
 }
 
 export class Table<P extends Parts = any> {
@@ -92,6 +94,11 @@ export class Table<P extends Parts = any> {
     return this.#lastChoosingStep >= 0 && this.#players.get(number)?.missedStep === this.#lastChoosingStep
   }
 
+  /** Whether the person has let two turns in a row run out. */
+  isSilent(number: number): boolean {
+    return (this.#players.get(number)?.missedCount ?? 0) >= 2
+  }
+
   /** Enters every step up to this one. An earlier position is ignored. */
   advanceTo({ step, roundCount }: Position): void {
     while (this.#position.step < step && this.#step?.type !== 'over') {
@@ -106,8 +113,10 @@ export class Table<P extends Parts = any> {
   }
 
   move(number: number, move: P['move']): void {
-    if (!this.hasTurn(number)) return
-    this.#guard(() => this.seat(number)?.move(move))
+    const player = this.#players.get(number)
+    if (player === undefined || !this.hasTurn(number)) return
+    player.missedCount = 0
+    this.#guard(() => player.seat.move(move))
     this.#settle()
   }
 
@@ -134,13 +143,15 @@ export class Table<P extends Parts = any> {
       runNode: options => runSeatNode(options, environment),
       passTime: ms => environment.clock.pass(ms),
     })
-    return { seat, random: new SeededRandom(seedFor('moves')), missedStep: -1 }
+    return { seat, random: new SeededRandom(seedFor('moves')), missedStep: -1, missedCount: 0 }
   }
 
   #closeRound(): void {
     this.#lastChoosingStep = this.#position.step
     for (const [number, player] of this.#players) {
-      if (this.hasTurn(number)) player.missedStep = this.#position.step
+      if (!this.hasTurn(number)) continue
+      player.missedStep = this.#position.step
+      player.missedCount++
       this.#play(number, player, (seat, random) => (seat.missedMove ? seat.missedMove(random) : seat.botMove(random)))
     }
   }

@@ -5,6 +5,7 @@ import { deepEqual } from '../../engine/core/state-value.ts'
 import { hashOf } from '../../network/room/records/store.ts'
 import type { ActivityDirector } from './activity-director.ts'
 import type { ChallengeDirector, GameMove } from './challenges/challenge-director.ts'
+import type { ClassChallenge } from './challenges/class-challenge.ts'
 import { groupSizeMaxOf } from './class-activity.ts'
 import type { ClassRecords } from './class-records.ts'
 import { countPredictions } from './class-report.ts'
@@ -21,6 +22,7 @@ import {
 } from './lesson.ts'
 import {
   type ActivitySubject,
+  type ChallengeSubject,
   type DevicesSubject,
   type LabSubject,
   type LessonPlan,
@@ -36,7 +38,7 @@ export interface LessonPlayerOptions {
   readonly session: ClassSession
   readonly records: Pick<ClassRecords, 'planSource'>
   readonly director: ActivityDirector
-  readonly challenges: Pick<ChallengeDirector, 'create' | 'next' | 'nextMove'>
+  readonly challenges: Pick<ChallengeDirector, 'create' | 'finishedIn' | 'next' | 'nextMove' | 'change'>
   readonly synchronizer: Pick<LabSynchronizer, 'returnToLesson'>
   readonly runs: Pick<RunControls, 'startStep'>
   /** Simulates the lab up to the step's moment. Rejects if the step is invalid. */
@@ -142,8 +144,11 @@ export class LessonPlayer {
 
   back(): Promise<void> {
     return this.#move(async () => {
-      const { number, isAside } = this.#lesson.step
-      if (isAside || number > 1) await this.#enter(isAside ? number : number - 1)
+      const { step, challenge } = this.#lesson
+      const { number, isAside } = step
+      // A slip on the clicker must not discard a game.
+      if (challenge?.phase === 'playing' && !challenge.isPaused) this.#options.challenges.change({ isPaused: true })
+      else if (isAside || number > 1) await this.#enter(isAside ? number : number - 1)
     })
   }
 
@@ -233,15 +238,9 @@ export class LessonPlayer {
 
   /** Every screen changes at once, because the step and its subject are published together. */
   async #show(subject: Subject, previous: Subject, position: () => Partial<LessonContent>): Promise<void> {
-    const { session, synchronizer, challenges, simulate } = this.#options
+    const { session, synchronizer, simulate } = this.#options
     const shown = subject?.type === 'lab' ? await simulate(subject) : null
-    const challenge =
-      subject?.type === 'challenge'
-        ? await challenges.create(
-            { kind: subject.kind, game: subject.game ?? 1, hasSequel: subject.game === null },
-            subject.texts,
-          )
-        : null
+    const challenge = subject?.type === 'challenge' ? await this.#gameFor(subject, position().step?.title ?? '') : null
     this.#visit.abort()
     this.#visit = new AbortController()
     const isContinued = isSameRun(previous, subject)
@@ -256,6 +255,15 @@ export class LessonPlayer {
     session.change({ ...position(), shown, challenge, ...running })
     synchronizer.returnToLesson()
     if (subject?.type === 'devices') this.#startOnDevices(subject)
+  }
+
+  async #gameFor(subject: ChallengeSubject, title: string): Promise<ClassChallenge> {
+    const { challenges } = this.#options
+    const { kind, game, texts } = subject
+    return (
+      challenges.finishedIn(title, subject) ??
+      (await challenges.create({ kind, game: game ?? 1, hasSequel: game === null }, texts))
+    )
   }
 
   /**

@@ -68,10 +68,12 @@ export function studentsWithTakenNames(
 ): PeerId[] {
   const taken = new Set([...reserved, ...naming.assignedNames.map(({ name }) => name)].map(comparable))
   const rank = (student: PeerId) => Number(replacementNameOf(naming, student) !== null)
+  // Bots are numbered.
+  const isNumbered = (name: string) => reserved.map(comparable).includes(comparable(name.replace(/\d+\s*$/, '')))
   const refused: PeerId[] = []
   for (const [student, name] of claims.toSorted(([left], [right]) => rank(left) - rank(right))) {
     if (name.trim() === '' || imposedNameOf(naming, student) !== null) continue
-    if (taken.has(comparable(name))) refused.push(student)
+    if (taken.has(comparable(name)) || isNumbered(name)) refused.push(student)
     taken.add(comparable(name))
   }
   return refused.sort()

@@ -2,24 +2,25 @@
 
 import type { Card, Choice, Feedback } from '../card.ts'
 import type { NameContext } from '../challenge.ts'
-import { type GossipParts, points, predictions } from './rules.ts'
+import { type GossipParts, points, predictionFor, predictions, type Tally } from './rules.ts'
 import type { GossipSeat } from './seat.ts'
 
 type Move = GossipParts['move']
 
-export function cardOf(seat: GossipSeat, context: NameContext): Card<Move> {
+/** `tally` is the result of the player's group, once the game is over. */
+export function cardOf(seat: GossipSeat, context: NameContext, tally?: Tally): Card<Move> {
   const { t } = context
-  const isOver = seat.step.type === 'over'
-  return {
-    goal: t('Reach everyone with few messages.'),
-    ...(isOver ? { question: summaryOf(seat, context) } : decisionOf(seat, context)),
-    feedback: isOver ? null : feedbackOf(seat, context),
-    notes: [
-      isOver
-        ? t('Your score: {score}, plus {bonus} if everyone heard', { score: seat.score, bonus: points.everyone })
-        : t('Your score: {score}', { score: seat.score }),
-    ],
-  }
+  const goal = t('Reach everyone with few messages.')
+  const notes = [t('Your score: {score}', { score: seat.score + (tally?.residue === 0 ? points.everyone : 0) })]
+  if (seat.step.type !== 'over')
+    return { goal, ...decisionOf(seat, context), feedback: feedbackOf(seat, context), notes }
+  const question = summaryOf(seat, context)
+  if (tally === undefined || seat.prediction === null) return { goal, question, notes }
+  const feedback: Feedback =
+    seat.prediction === predictionFor(tally.residue)
+      ? { tone: 'good', text: t('Your prediction was right: {residue} of {players} never heard.', tally) }
+      : { tone: 'bad', text: t('Your prediction was wrong: {residue} of {players} never heard.', tally) }
+  return { goal, question, feedback, notes }
 }
 
 function decisionOf(seat: GossipSeat, context: NameContext): Pick<Card<Move>, 'question' | 'choices'> {
@@ -48,7 +49,9 @@ function decisionOf(seat: GossipSeat, context: NameContext): Pick<Card<Move>, 'q
     }
   if (seat.round > 0) return { question: t('You have not heard the rumor. Wait for a call.') }
   return {
-    question: t('Someone has started a rumor. How many players will never hear it?'),
+    question: t('Someone has started a rumor. How many of the {count} players will never hear it?', {
+      count: seat.playerCount,
+    }),
     choices: predictions.map((high, index) => {
       const low = (predictions[index - 1] ?? -1) + 1
       const label = high === 0 ? t('Nobody') : high === Infinity ? t('{low} or more', { low }) : `${low}–${high}`

@@ -7,7 +7,7 @@ import {
   type GossipParts,
   groupSizeMax,
   points,
-  predictions,
+  predictionFor,
   roundCount,
   schemas,
   seatCountOf,
@@ -46,8 +46,7 @@ export const gossipChallenge: Challenge<GossipParts> = {
   baseline: { runs: baselineRuns, simulate: setup => tallyOf(playOut(gossipChallenge, setup)) },
   outcomeOf(groups, samples) {
     const verdicts = groups.flatMap(group => {
-      const { residue } = tallyOf(group)
-      const right = predictions.findIndex(high => residue <= high)
+      const right = predictionFor(tallyOf(group).residue)
       return group.reports.flatMap(report => (report?.prediction == null ? [] : report.prediction === right))
     })
     const counts = { made: verdicts.length, right: verdicts.filter(Boolean).length }

@@ -21,6 +21,8 @@ export const points = { news: 2, hearing: 3, everyone: 5 } as const
 /** The upper bounds of the residues that a player can predict. */
 export const predictions = [0, 2, 5, Infinity] as const
 
+export const predictionFor = (residue: number): number => predictions.findIndex(high => residue <= high)
+
 const seat = intBetween(0, groupSizeMax - 1)
 const count = intBetween(0, 100_000)
 
@@ -60,15 +62,18 @@ export interface GossipParts {
 
 export const seatCountOf = ({ people }: Setup): number => Math.max(seatsMin, people)
 
-/** A person starts the rumor, so that someone who plays alone has a decision in every round. */
-export const starterOf = ({ seed, people }: Setup): number =>
-  new SeededRandom(deriveSeed(seed, 'starter')).between(0, Math.max(0, people - 1))
+/** A person starts the first game, and a bot the second, so that someone who plays alone gets both to tell and to ask. */
+export function starterOf(setup: Setup): number {
+  const { game, seed, people } = setup
+  if (game === 2 && people < seatCountOf(setup)) return Math.floor((people + seatCountOf(setup)) / 2)
+  return new SeededRandom(deriveSeed(seed, 'starter')).between(0, Math.max(0, people - 1))
+}
 
-/** The network is a union of random rings, so it is connected and every link goes both ways. */
+/** The network is a union of rings, so it is connected and every link goes both ways. The first puts people next to each other. */
 export function neighborsOf(setup: Setup, self: number): number[] {
   const random = new SeededRandom(deriveSeed(setup.seed, 'network'))
   const seats = Array.from({ length: seatCountOf(setup) }, (_, index) => index)
-  const neighbors = Array.from({ length: ringCount }, () => random.shuffle(seats)).flatMap(ring => {
+  const neighbors = [seats, ...Array.from({ length: ringCount - 1 }, () => random.shuffle(seats))].flatMap(ring => {
     const index = ring.indexOf(self)
     return [ring.at(index - 1), ring[(index + 1) % ring.length]].filter(other => other !== undefined)
   })

@@ -5,11 +5,11 @@ import { gossipDecisions } from '../../../protocols/gossip/decision-functions.ts
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
 import type { Gossip } from '../../../protocols/gossip/schemas.ts'
 import { gossipChallengeOptions } from '../../node/protocol-options.ts'
-import type { NameContext, Seat, SeatContext } from '../challenge.ts'
+import type { NameContext, Result, Seat, SeatContext } from '../challenge.ts'
 import type { Step } from '../schedule.ts'
 import { nodeOf, type SeatNode, seatOf } from '../seat-node.ts'
 import { cardOf } from './card.ts'
-import { type GossipParts, neighborsOf, points, starterOf } from './rules.ts'
+import { type GossipParts, neighborsOf, points, seatCountOf, starterOf } from './rules.ts'
 
 type Move = GossipParts['move']
 
@@ -27,6 +27,7 @@ export interface Call {
 export class GossipSeat implements Seat<GossipParts> {
   readonly neighbors: readonly number[]
   readonly mayAsk: boolean
+  readonly playerCount: number
   readonly calls: Call[] = []
   /** The neighbors that have sent us the rumor, in order. */
   readonly sources = new Set<number>()
@@ -42,11 +43,13 @@ export class GossipSeat implements Seat<GossipParts> {
   readonly #node: SeatNode<Gossip, GossipNode>
   /** The protocol's k, for a bot. Like people, bots differ in how soon they give up. */
   readonly #patience: number
+  #skippedRound: number | null = null
 
   constructor(context: SeatContext<GossipParts['message']>) {
     const { setup, seat } = context
     this.#context = context
     this.neighbors = neighborsOf(setup, seat)
+    this.playerCount = seatCountOf(setup)
     this.mayAsk = setup.game === 2
     this.#patience = context.random.between(1, 2)
     this.#node = context.runNode({
@@ -125,6 +128,15 @@ export class GossipSeat implements Seat<GossipParts> {
       : { type: 'call', seat: random.pick(this.neighbors.filter(seat => !this.sources.has(seat))) }
   }
 
+  /** Stopping is final, so one missed turn only skips a round. */
+  missedMove(random: Random): Move {
+    const move = this.botMove(random)
+    const isFinal = this.#skippedRound === this.round - 1
+    if (move.type !== 'stop' || isFinal) return move
+    this.#skippedRound = this.round
+    return { type: 'wait' }
+  }
+
   receive(from: number, message: GossipParts['message']): void {
     if (!this.neighbors.includes(from)) return
     this.#node.receive(nodeOf(from), message)
@@ -137,7 +149,7 @@ export class GossipSeat implements Seat<GossipParts> {
     this.heardInRound ??= this.round
   }
 
-  card(context: NameContext) {
-    return cardOf(this, context)
+  card(context: NameContext, result?: Result<GossipParts['outcome']> | null) {
+    return cardOf(this, context, result?.outcome.groups[result.group])
   }
 }

@@ -28,6 +28,7 @@ const roundsOfVote: readonly Round[] = [
 export const voteChallenge: Challenge<VoteParts> = {
   schemas,
   groupSizeMax: seats.length,
+  showsOneGroup: true,
   openingTicks: 0,
   rounds: Array.from({ length: voteCount }, () => roundsOfVote).flat(),
   // These let the nodes relay and decide if the game ends right after the ballots.

@@ -9,6 +9,7 @@ import { loadChallenge } from '../../challenges/catalog.ts'
 import type { Challenge } from '../../challenges/challenge.ts'
 import type { ClassSession } from '../class-session.ts'
 import { splitEvenly } from '../groups.ts'
+import type { ChallengeSubject } from '../lesson-plan.ts'
 import type { ClassChallenge } from './class-challenge.ts'
 import { type GameProgress, HostedGame } from './hosted-game.ts'
 
@@ -33,6 +34,8 @@ export class ChallengeDirector {
   readonly #options: ChallengeDirectorOptions
   #hosted = { runId: '', closed: new AbortController(), game: null as HostedGame | null }
   #isResultNew = false
+  /** By the title of their step. */
+  readonly #finished = new Map<string, ClassChallenge>()
 
   constructor(options: ChallengeDirectorOptions) {
     this.#options = options
@@ -43,6 +46,11 @@ export class ChallengeDirector {
     return this.#hosted.game?.progress ?? null
   }
 
+  /** The students whose turn it is. Only the console may show them. */
+  get deciding(): readonly PeerId[] {
+    return this.#hosted.game?.deciding ?? []
+  }
+
   /** Null if Next leaves the challenge. */
   get nextMove(): GameMove | null {
     const run = this.#run
@@ -50,6 +58,12 @@ export class ChallengeDirector {
     if (run.phase === 'rules') return this.#options.session.students.length > 0 ? 'startGame' : null
     if (run.phase === 'playing') return 'closeRound'
     return this.#isResultNew ? 'wait' : run.hasSequel ? 'nextGame' : null
+  }
+
+  /** The game that the class has already played in this step, so that going back to it shows its result. */
+  finishedIn(title: string, { kind, game }: ChallengeSubject): ClassChallenge | undefined {
+    const finished = this.#finished.get(title)
+    return finished?.kind === kind && finished.game === (game ?? finished.game) ? finished : undefined
   }
 
   /** A game that shows its rules. Publish it as the lesson's `challenge`. */
@@ -71,6 +85,7 @@ export class ChallengeDirector {
       projected: 0,
       isPaused: false,
       outcome: null,
+      isCutShort: false,
     }
   }
 
@@ -90,6 +105,7 @@ export class ChallengeDirector {
   async restart(): Promise<void> {
     const run = this.#run
     if (run === null) return
+    this.#finished.delete(this.#options.session.lesson.step.title)
     const fresh = await this.create(run)
     if (this.#run?.runId === run.runId) this.change({ ...fresh, texts: run.texts })
   }
@@ -137,18 +153,21 @@ export class ChallengeDirector {
 
   async #host(run: ClassChallenge, signal: AbortSignal): Promise<void> {
     const challenge = await loadChallenge(run.kind)
-    const onOutcome = (outcome: unknown) => this.#showResult(run, encodeWithSchema(challenge.schemas.outcome, outcome))
+    const onOutcome = (outcome: unknown, isCutShort: boolean) =>
+      this.#showResult(run, encodeWithSchema(challenge.schemas.outcome, outcome), isCutShort)
     const game = await HostedGame.open({ ...this.#options, challenge, run, signal, onOutcome })
     if (!signal.aborted) this.#hosted.game = game
     this.#options.onChange()
   }
 
-  #showResult({ kind, game, runId }: ClassChallenge, outcome: Uint8Array): void {
+  #showResult({ kind, game, runId }: ClassChallenge, outcome: Uint8Array, isCutShort: boolean): void {
     const { session, onChange } = this.#options
     const run = this.#run
     if (run?.runId !== runId) return
     const firstGame = game === 1 ? { kind, outcome } : session.lesson.firstGame
-    session.change({ challenge: { ...run, phase: 'result', outcome }, firstGame })
+    const finished = { ...run, phase: 'result', outcome, isCutShort } as const
+    if (!session.lesson.step.isAside) this.#finished.set(session.lesson.step.title, finished)
+    session.change({ challenge: finished, firstGame })
     this.#isResultNew = true
     startTimeout(resultMsMin, () => {
       this.#isResultNew = false

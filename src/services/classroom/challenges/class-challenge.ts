@@ -40,6 +40,7 @@ export const classChallenge = record({
   projected: intBetween(0, listedMax),
   isPaused: bool,
   outcome: nullable(outcome),
+  isCutShort: bool,
 })
 export type ClassChallenge = Infer<typeof classChallenge>
 

@@ -26,5 +26,5 @@ export function resultFor({ schemas }: Challenge, viewer: Viewer): Result<unknow
   if (!run || !outcome) return null
   const hasFirst = run.game === 2 && firstGame?.kind === run.kind
   const first = hasFirst ? decodeOrNull(schemas.outcome, firstGame.outcome, 'outcome') : null
-  return { ...namesFor(viewer), game: run.game, outcome, first, group: viewer.group }
+  return { ...namesFor(viewer), game: run.game, outcome, first, group: viewer.group, isCutShort: run.isCutShort }
 }

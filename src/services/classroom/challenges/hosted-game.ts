@@ -28,6 +28,8 @@ import {
 const arrivalMs = 10_000
 /** A device gives up on its own batches sooner, so it has time to say so. */
 const stepMsMax = acknowledgmentMsMax + 2000
+/** A student who has stopped answering gets this share of a round, in which to take up the game again. */
+const silentShare = 1 / 3
 const clockIntervalMs = 500
 
 /** What the projector shows during a game. */
@@ -46,7 +48,7 @@ export interface HostedGameOptions {
   readonly run: ClassChallenge
   readonly signal: AbortSignal
   onChange(): void
-  onOutcome(outcome: unknown): void
+  onOutcome(outcome: unknown, isCutShort: boolean): void
   onError(error: Error): void
 }
 
@@ -101,16 +103,20 @@ export class HostedGame {
     this.#publish()
   }
 
+  /** The students who are here and have a turn. */
+  get deciding(): PeerId[] {
+    return [...this.#students].flatMap(([id, { status }]) => (status?.isDeciding && this.#isPresent(id) ? id : []))
+  }
+
   get progress(): GameProgress {
     const { challenge, session } = this.#options
     const { step } = this.referee
     const isCounted = step.type === 'choosing' && !challenge.rounds[step.round]?.isSecret
-    const deciding = [...this.#students].filter(([id, { status }]) => status?.isDeciding && this.#isPresent(id))
     const group = this.#groups[session.lesson.challenge?.projected ?? 0]
     return {
       step,
       countdown: countdownOf(this.#clock),
-      decidingCount: isCounted ? deciding.length : null,
+      decidingCount: isCounted ? this.deciding.length : null,
       text: (group && challenge.progressOf?.(group)) ?? null,
     }
   }
@@ -172,10 +178,11 @@ export class HostedGame {
     const { step } = this.referee.position
     // A device that missed a whole step delays nobody until it has caught up.
     if (status === null || status.step < step - 1 || status.step > step) return false
+    if (status.step < step || !status.isDeciding) return !isOverdue && (status.step < step || !status.isSettled)
+    const { remainingMs, durationMs } = this.referee.time
+    if (status.isSilent && remainingMs < (1 - silentShare) * durationMs) return false
     // A reload does not cost a student their turn.
-    if (status.step === step && status.isDeciding && this.referee.step.type === 'choosing')
-      return this.#isPresent(id) || performance.now() - seenMs < arrivalMs
-    return !isOverdue && (status.step < step || !status.isSettled)
+    return this.#isPresent(id) || performance.now() - seenMs < arrivalMs
   }
 
   #receive(id: PeerId, status: SeatStatus): void {

@@ -33,7 +33,14 @@ export const batch = record({ group: uint, step: uint, envelopes })
 export type Batch = Infer<typeof batch>
 
 /** What a student's device tells the referee. */
-export const seatStatus = record({ runId, step: uint, isDeciding: bool, isSettled: bool, report: bytes })
+export const seatStatus = record({
+  runId,
+  step: uint,
+  isDeciding: bool,
+  isSilent: bool,
+  isSettled: bool,
+  report: bytes,
+})
 export type SeatStatus = Infer<typeof seatStatus>
 
 /** The next step waits for every status, so they are hardly delayed. */

@@ -104,6 +104,7 @@ export class StudentGame {
       runId: this.#runId,
       step: table.position.step,
       isDeciding: table.hasTurn(number) || table.isWaiting,
+      isSilent: table.isSilent(number),
       isSettled: this.#device?.isSettled ?? false,
       report: encodeWithSchema(this.challenge.schemas.report, table.seat(number)?.report),
     }

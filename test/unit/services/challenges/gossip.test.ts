@@ -56,6 +56,28 @@ describe('the gossip challenge', () => {
     expect(mayStop).toEqual([false, false, true])
   })
 
+  it('does not stop a player who misses one turn', () => {
+    const setup = setupOf(gossipChallenge, 1, 1, 1)
+    const table = new Table({ challenge: gossipChallenge, setup, onError: expect.fail as never })
+    const seat = table.seat(0) as GossipSeat
+    for (const step of [1, 3, 5]) {
+      table.advanceTo({ step, roundCount: 12 })
+      table.move(0, { type: 'call', seat: 1 })
+    }
+    const hasTurns = [9, 11].map(step => {
+      table.advanceTo({ step, roundCount: 12 })
+      return seat.hasTurn
+    })
+    expect(hasTurns).toEqual([true, false])
+  })
+
+  it('lets a person who plays alone ask in the second game', () => {
+    const setup = setupOf(gossipChallenge, 2, 1, 1)
+    const table = new Table({ challenge: gossipChallenge, setup, onError: expect.fail as never })
+    table.advanceTo({ step: 1, roundCount: 12 })
+    expect(table.seat(0)?.card(namesFor(setup)).question).toContain('Who do you ask?')
+  })
+
   it('tells a caller only whether the rumor was news', () => {
     const setup = setupOf(gossipChallenge, 1, 1, 1)
     const table = new Table({ challenge: gossipChallenge, setup, onError: expect.fail as never })

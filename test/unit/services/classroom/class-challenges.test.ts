@@ -89,7 +89,7 @@ describe('the instructor', () => {
     await hall.delivered(hall.controls.command('toggleTimers'))
     for (const student of hall.students.slice(1)) moveLikeBot(student)
     await wait(10 * roundMs)
-    expect(roundOf(hall)).toBe(0)
+    expect([roundOf(hall), hall.controls.challenges.deciding]).toEqual([0, ['s1']])
     moveLikeBot(studentAt(hall, 0))
     expect(await until(() => roundOf(hall) === 1)).toBeLessThan(2000)
   })
@@ -100,10 +100,26 @@ describe('the instructor', () => {
     expect(await playToResult(hall, [])).toBeLessThan(2000)
     await hall.next() // This press was meant for the last round.
     await wait(120_000)
-    expect(hall.lesson.challenge?.phase).toBe('result')
+    expect(hall.lesson.challenge).toMatchObject({ phase: 'result', isCutShort: true })
     await hall.next()
     expect(await resultOn(studentAt(hall, 0))).toBeNull()
     expect(seatOf(studentAt(hall, 0))).toBeUndefined()
+  })
+
+  it('pauses with Back, and finds the result again after going back to its step', async () => {
+    const hall = await start(4, pull, 'minutes: 1')
+    await hall.delivered(hall.controls.command('back'))
+    expect(hall.lesson.challenge).toMatchObject({ phase: 'playing', isPaused: true })
+    await hall.controls.command('endGame')
+    await playToResult(hall, [])
+    const finished = hall.lesson.challenge
+    await until(() => hall.controls.challenges.nextMove === null)
+    await hall.next()
+    await hall.delivered(hall.controls.command('back'))
+    expect(hall.lesson.challenge).toEqual(finished)
+    await until(() => hall.students.every(seatOf))
+    await hall.controls.command('restart')
+    expect(hall.lesson.challenge).toMatchObject({ phase: 'rules', outcome: null })
   })
 
   it('does not learn from the projector how many have heard the rumor', async () => {
@@ -136,8 +152,27 @@ describe('a student', () => {
     expect(missed).toEqual([true, false, false, false])
   })
 
+  it('who has missed two turns is waited for only briefly, until they choose again', async () => {
+    const hall = await start(4, 'challenge: vote')
+    const playUntil = (round: number) =>
+      until(() => {
+        if (roundOf(hall) === round) return true
+        for (const student of hall.students.slice(1)) moveLikeBot(student)
+        return false
+      }, 60_000)
+    await playUntil(2)
+    expect(await playUntil(3)).toBeLessThan(9000)
+    await until(() => mayMove(studentAt(hall, 0)))
+    await until(() => {
+      moveLikeBot(studentAt(hall, 0))
+      return !mayMove(studentAt(hall, 0))
+    })
+    await playUntil(4)
+    expect(await playUntil(5)).toBeGreaterThan(19_000)
+  })
+
   it('who reloads keeps their seat, their node and their turn', async () => {
-    const hall = await start(4, pull)
+    const hall = await start(4, 'challenge: gossip')
     await hall.delivered(hall.controls.command('toggleTimers'))
     await until(() => {
       if (roundOf(hall) === 1) return true
