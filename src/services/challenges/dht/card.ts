@@ -90,12 +90,12 @@ function reviewOf({ asked, offered }: Query, { key }: Search, { t, nameOfNode }:
   const values = { name: nameOfNode(closest), best: sharedBitsOf(closest, key), count: sharedBitsOf(asked, key) }
   if (asked === closest)
     return t(
-      'You chose the closest ID, with {count, plural, one {# leading bit} other {# leading bits}} right.',
+      'You chose the closest ID, which matches {count, plural, one {# leading bit} other {# leading bits}} of the key.',
       values,
     )
   return values.best > values.count
     ? t(
-        '{name} was closer, with {best, plural, one {# leading bit} other {# leading bits}} right, not {count}.',
+        '{name} was closer, matching {best, plural, one {# leading bit} other {# leading bits}} instead of {count}.',
         values,
       )
     : t('{name} was closer: where the two IDs first differ, that one matches the key.', values)

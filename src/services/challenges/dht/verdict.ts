@@ -39,7 +39,7 @@ export function rowsOf({ t, game, outcome, first }: Result<Outcome>): Row[] {
     ...(first === null ? [] : rowsOfGame(1, first)),
     ...rowsOfGame(game, outcome),
     theory(t('log₂ of {nodeCount} nodes', { nodeCount }), logN),
-    ...(game === 1 ? [theory(t('Asking nodes at random'), blindRequests)] : []),
+    ...(game === 1 ? [theory(t('Trying every node in turn'), blindRequests)] : []),
   ]
 }
 
@@ -91,7 +91,7 @@ function captionOf({ t, game, outcome: { players, protocol } }: Result<Outcome>)
             'By luck, your paths avoided every crashed node. After a timeout, a lookup goes on with the next closest contact.',
           )
         : t(
-            'A timeout only costs a detour: the next closest contact knows another route, and each key has {replicaCount} replicas.',
+            'A timeout usually costs only a detour: the next closest contact knows another route, and each key has {replicaCount} replicas.',
             { replicaCount },
           )
   return players.requests < protocol.requests ? `${point} ${t('You beat Kademlia by luck.')}` : point
