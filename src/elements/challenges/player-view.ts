@@ -35,6 +35,7 @@ export const playerStyles = css`
   .choices.short > .choice:not(.secondary) { flex-direction: column; flex-wrap: nowrap; align-items: start; justify-content: center; }
   .choice.secondary { grid-column: 1 / -1; justify-content: center; font-weight: 400; }
   .choice > .hint { font-size: var(--small); font-weight: 400; }
+  .choice > .hint > code { font-size: var(--text); }
   .choice[aria-disabled='true'], .choice[aria-disabled='true']:hover:not(:disabled) { border-color: var(--line); background: none; color: var(--quiet); cursor: default; }
   .choice.choice[aria-pressed='true'], .choice.choice[aria-pressed='true']:hover:not(:disabled) { border-color: var(--ink); background: var(--ink); color: var(--ground); }
   .choice[aria-pressed='true'] mark { background: none; }
