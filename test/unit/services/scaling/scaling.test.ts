@@ -6,10 +6,13 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
+import { english } from '../../../../src/locales/translator.ts'
 import * as keyPairs from '../../../../src/network/base/identity/ed25519-key-pair.ts'
+import { activities, activityKinds } from '../../../../src/services/activities/catalog.ts'
 import { isEndurance } from '../../../support/tiers.ts'
 import type { OverlayNetwork } from '../classroom/overlay-network.ts'
 import { lessonOf, PlayingClass, until, usePlayingClasses, wait } from '../classroom/playing-class.ts'
+import { playToResult, seatOf } from '../classroom/playing-games.ts'
 import { shareVerifications } from '../voting/in-memory-votes.ts'
 import { activityWorkloads } from './activities.ts'
 import { documentedBounds, evaluateBound } from './bounds.ts'
@@ -23,6 +26,7 @@ const seed = Number(process.env.TABSWARM_FIRST_SEED ?? 1)
 const bounds = documentedBounds()
 /** Retries and repairs that follow a workload are part of its cost. */
 const aftermathMs = 5000
+const challenges = activityKinds.map(kind => [`${english(activities[kind].title)} challenge`, kind] as const)
 
 usePlayingClasses()
 beforeEach(() => {
@@ -45,6 +49,9 @@ beforeEach(() => {
 
 const hashOf = (number: number) => createHash('sha256').update(`${seed} ${number}`).digest()
 
+/** Messages list IDs, so these are as long as real ones. */
+const idOf = (number: number) => hashOf(number).toString('hex').slice(0, 52)
+
 async function measure(name: string, size: number, network: OverlayNetwork, run: () => Promise<void>): Promise<void> {
   const meter = new TrafficMeter()
   network.observer = meter
@@ -63,7 +70,11 @@ async function measure(name: string, size: number, network: OverlayNetwork, run:
 }
 
 it('documents a bound for each workload, and for nothing else', () => {
-  expect([...bounds.keys()]).toEqual([...Object.keys(serviceWorkloads), ...Object.keys(activityWorkloads)])
+  expect([...bounds.keys()]).toEqual([
+    ...Object.keys(serviceWorkloads),
+    ...Object.keys(activityWorkloads),
+    ...challenges.map(([name]) => name),
+  ])
 })
 
 describe.each(Object.entries(serviceWorkloads))('%s', { timeout: 600_000 }, (name, run) => {
@@ -75,8 +86,6 @@ describe.each(Object.entries(serviceWorkloads))('%s', { timeout: 600_000 }, (nam
 
 describe.each(Object.entries(activityWorkloads))('%s', { timeout: 600_000 }, (name, { step, isForWholeClass, run }) => {
   it.each(sizes)('stays within its bounds among %i students', async size => {
-    // Messages list IDs, so these are as long as real ones.
-    const idOf = (number: number) => hashOf(number).toString('hex').slice(0, 52)
     const hall = await PlayingClass.open(size, lessonOf('minutes: 1', step), idOf)
     for (const { room } of hall.students.filter(isSlow)) hall.network.slowDown(room.self)
     await hall.next()
@@ -88,5 +97,19 @@ describe.each(Object.entries(activityWorkloads))('%s', { timeout: 600_000 }, (na
       await hall.running(60_000)
       await run(hall)
     })
+  })
+})
+
+describe.runIf(isEndurance || benchmarkSizes).each(challenges)('%s', { timeout: 600_000 }, (name, kind) => {
+  it.each(sizes)('stays within its bounds and three minutes among %i students, of whom one is silent', async size => {
+    const hall = await PlayingClass.open(size, lessonOf(`challenge: ${kind}; game: 2`), idOf)
+    for (const { room } of hall.students.filter(isSlow)) hall.network.slowDown(room.self)
+    await measure(name, size, hall.network, async () => {
+      await hall.next()
+      await wait(aftermathMs) // The instructor explains the rules.
+      await hall.next()
+      expect(await playToResult(hall, hall.students.slice(1))).toBeLessThan(180_000)
+    })
+    expect(hall.students.filter(seatOf)).toHaveLength(size)
   })
 })
