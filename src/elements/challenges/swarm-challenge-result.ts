@@ -10,6 +10,9 @@ import { baseStyles } from '../shared/base-styles.ts'
 import { adoptStyles, Lazy } from '../shared/lazy-loading.ts'
 import { loadDrawing } from './result-drawing.ts'
 
+/** A drawing that has more space than this is enlarged instead of being laid out again. */
+const roomySize: Size = { width: 860, height: 360 }
+
 const styles = css`
   :host { --control-text: var(--text); display: flex; flex-direction: column; gap: var(--space-2); min-block-size: 0; }
   h3 { font-size: var(--large); line-height: 1.2; }
@@ -73,7 +76,10 @@ export class SwarmChallengeResult extends LitElement {
     const picture = this.#picture
     if (picture === null) return
     const scale = Number.parseFloat(getComputedStyle(picture).fontSize) / 16 || 1
-    this.size = { width: Math.round(picture.clientWidth / scale), height: Math.round(picture.clientHeight / scale) }
+    const width = picture.clientWidth / scale
+    const height = picture.clientHeight / scale
+    const zoom = Math.max(1, Math.min(width / roomySize.width, height / roomySize.height))
+    this.size = { width: Math.round(width / zoom), height: Math.round(height / zoom) }
   }
 
   protected override render(): TemplateResult {

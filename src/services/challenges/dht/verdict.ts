@@ -61,7 +61,10 @@ export function verdictOf(result: Result<Outcome>): Verdict {
     headline:
       started.found === 0
         ? t('No key was found')
-        : t('You found {found} of {lookups, plural, one {# key} other {# keys}}, with {each} requests per key', values),
+        : t(
+            '{found} of {lookups, plural, one {# lookup} other {# lookups}} succeeded, with {each} requests each',
+            values,
+          ),
     caption: captionOf(result),
     sections: [
       {

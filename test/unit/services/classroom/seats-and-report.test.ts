@@ -196,7 +196,7 @@ test('predictions from before a recovery are exported without names', () => {
   expect(serializePredictions({ ...report, questions, seats: [] })).toContain('"Yes, or no?",Yes,,no')
 })
 
-test('a name belongs to the student who chose it first, and nobody can pose as the instructor', () => {
+test('a name belongs to the student who chose it first, and nobody can pose as the instructor or a bot', () => {
   let [attendance, lesson] = [new Attendance(), emptyLesson]
   const generated = expect.stringMatching(/^[A-Z][a-z]+\d{3}$/)
   const seatsAfter = (names: Record<string, string>) => {
@@ -211,5 +211,6 @@ test('a name belongs to the student who chose it first, and nobody can pose as t
   attendance = new Attendance() // The instructor reloads, and Eve reconnects first.
   expect(seatsAfter({ eve: 'Ann', ann: 'Ann' })).toEqual([generated, 'Ann'])
   expect(seatsAfter({ eve: 'instructor', ann: 'Ann' })).toEqual([generated, 'Ann'])
+  expect(seatsAfter({ eve: 'Bot 12', ann: 'Ann 2' })).toEqual([generated, 'Ann 2'])
   expect(seatsAfter({ eve: 'Eve', ann: 'Ann' })).toEqual(['Eve', 'Ann'])
 })
