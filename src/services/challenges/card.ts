@@ -19,7 +19,7 @@ export interface Card<Move> {
   readonly notes?: readonly string[]
 }
 
-export type Tone = 'good' | 'bad' | 'neutral'
+type Tone = 'good' | 'bad' | 'neutral'
 
 export interface Feedback {
   readonly text: string

@@ -9,7 +9,7 @@ export const resultOn = (page: Page): Locator => page.locator('swarm-challenge-r
 export const announcementsOn = (page: Page): Locator => gameOn(page).locator('.announcements')
 
 /** Presses a random button, if the player has a turn. A round can close at any moment, so this does not wait for one. */
-export const choose = (page: Page): Promise<boolean> =>
+const choose = (page: Page): Promise<boolean> =>
   choicesOn(page).evaluateAll((buttons: HTMLElement[]) => {
     const button = buttons[Math.floor(Math.random() * buttons.length)]
     button?.click()

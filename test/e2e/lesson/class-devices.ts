@@ -10,7 +10,7 @@ import {
 } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { builtSiteFolder } from '../build-pages.ts'
-import { attendanceOn, joinClass, teach } from './class-steps.ts'
+import { attendanceOn, joinClass, teach, teachFile } from './class-steps.ts'
 
 /** What a small phone's browser leaves for the page. */
 const phone = { viewport: { width: 375, height: 620 }, isMobile: true, hasTouch: true }
@@ -42,8 +42,8 @@ export function useRelay(): () => string {
   return () => `http://127.0.0.1:${relay.port}/demo/classroom.html`
 }
 
-/** Starts the lesson that the URL names, and waits in the lobby until the students have joined. */
-export async function teachTo(browser: Browser, url: string, names: readonly string[]): Promise<Devices> {
+/** Starts the lesson that the URL names, or the one in `file`, and waits in the lobby until the students have joined. */
+export async function teachTo(browser: Browser, url: string, names: readonly string[], file?: URL): Promise<Devices> {
   const [students, errors]: [Student[], string[]] = [[], []]
   const open = async (options: BrowserContextOptions) => {
     const context = await browser.newContext({ reducedMotion: 'reduce', locale: 'en', ...options })
@@ -52,7 +52,7 @@ export async function teachTo(browser: Browser, url: string, names: readonly str
   }
   const instructor = await open({ viewport: { width: 1366, height: 768 } })
   await instructor.goto(url)
-  const link = await teach(instructor)
+  const link = await (file === undefined ? teach(instructor) : teachFile(instructor, file))
   const join = async (name: string) => {
     const page = await joinClass(await open(phone), link, name)
     students.push({ name, page })

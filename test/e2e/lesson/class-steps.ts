@@ -1,5 +1,6 @@
 // The steps that instructors and students take in many classroom tests.
 
+import { fileURLToPath } from 'node:url'
 import type { FrameLocator, Locator, Page } from '@playwright/test'
 
 type View = Page | FrameLocator
@@ -26,6 +27,14 @@ export async function startClass(instructor: View): Promise<string> {
 /** Starts the lesson or lab that the page's address names, and returns the class's link. The class waits in the lobby. */
 export async function teach(instructor: View): Promise<string> {
   await instructor.locator('.lesson.featured .primary').press('Enter')
+  return await classLinkOn(instructor)
+}
+
+/** Like `teach`, for a lesson of the instructor's own. */
+export async function teachFile(instructor: Page, file: URL): Promise<string> {
+  const [chooser] = await Promise.all([instructor.waitForEvent('filechooser'), press(instructor, 'Open a lesson file')])
+  await chooser.setFiles(fileURLToPath(file))
+  await press(instructor.locator('swarm-lesson-editor'), 'Teach')
   return await classLinkOn(instructor)
 }
 

@@ -192,12 +192,15 @@ async function playStep(step: PlanStep, devices: Devices, index: number): Promis
   await unnamedActions[subject.settings.kind]?.(turn)
 }
 
-for (const lesson of playableLessons) {
-  const source = readFileSync(new URL(`../../../demo/course/en/lesson-${lesson}.md`, import.meta.url), 'utf8')
-  const plan = parseLessonPlan(source)
+for (const lesson of [...playableLessons, null]) {
+  const file = new URL(lesson ? `../../../demo/course/en/lesson-${lesson}.md` : 'activities-lesson.md', import.meta.url)
+  const plan = parseLessonPlan(readFileSync(file, 'utf8'))
 
   test(`the lesson “${plan.title}” plays with only Next`, async ({ browser }) => {
-    const devices = await teachTo(browser, `${classroomUrl()}?lesson=${lesson}`, ['Ann', 'Bob', 'Cy', 'Di'])
+    const names = ['Ann', 'Bob', 'Cy', 'Di']
+    const devices = await (lesson
+      ? teachTo(browser, `${classroomUrl()}?lesson=${lesson}`, names)
+      : teachTo(browser, classroomUrl(), names, file))
     for (const [index, step] of plan.steps.entries()) await test.step(step.title, () => playStep(step, devices, index))
     await press(devices.instructor, 'Finish the lesson')
     await expect(devices.instructor.getByRole('button', { name: 'Predictions (CSV)' })).toBeInViewport()

@@ -1,4 +1,5 @@
 // Compares strategies for the proof-of-stake challenge over many seeds.
+
 // @module-tag full
 
 import { describe, expect, it } from 'vitest'
