@@ -21,7 +21,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: R
 
   document: () => import('./drawings/document.ts'),
 
-  'proof-of-work': () => import('./drawings/gossip.ts'),
+  'proof-of-work': () => import('./drawings/proof-of-work.ts'),
 
   'proof-of-stake': () => import('./drawings/proof-of-stake.ts'),
 

@@ -1,8 +1,9 @@
 // A node stores a tree of blocks. The branch with the most work is the node's chain and determines the UTXO set.
 
-import { type BlockHash, type BlockHeader, hashOfHeader, type Payment } from '../../algorithms.ts'
+import { type BlockHash, type BlockHeader, hashOfHeader, outpointName, type Payment } from '../../algorithms.ts'
 import { assert } from '../../protocol.ts'
 import { applyBlock, merkleRootOf, undoBlock } from './block-validation.ts'
+import type { ChainSetup } from './downloads.ts'
 import {
   type ConsensusParameters,
   chainHeader,
@@ -14,10 +15,11 @@ import {
 import type { Block, Blockchain, ChainedHeader, RejectionReason, StoredBlock } from './schemas.ts'
 
 /** A chain with only the genesis block. */
-export function initialBlockchain(parameters: ConsensusParameters): Blockchain {
+export function initialBlockchain({ parameters, genesisOutputs }: ChainSetup): Blockchain {
   const { hash: tip, header, height, chainWork } = firstHeader(parameters)
   const block: Block = { header, coinbase: { height: 0, owner: '', amount: 0 }, payments: [] }
-  return { blocks: new Map([[tip, { block, height, chainWork, spent: [] }]]), tip, unspent: new Map() }
+  const unspent = new Map(genesisOutputs.map(output => [outpointName(output), output]))
+  return { blocks: new Map([[tip, { block, height, chainWork, spent: [] }]]), tip, unspent }
 }
 
 /** Validates a saved chain, which may have come from another participant's trace. */

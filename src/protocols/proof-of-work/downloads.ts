@@ -1,6 +1,6 @@
 // Headers-first synchronization fetches a peer's headers and then the blocks of a heavier branch in batches.
 
-import { type BlockHash, type BlockHeader, hashOfHeader, locatorOf } from '../../algorithms.ts'
+import { type BlockHash, type BlockHeader, hashOfHeader, locatorOf, type UnspentOutput } from '../../algorithms.ts'
 import type { CallContext, PeerId, Roles } from '../../protocol.ts'
 import { headersTo } from './blockchain.ts'
 import type { ProofOfWorkDecisions } from './decision-functions.ts'
@@ -22,6 +22,8 @@ export interface ChainSetup {
   readonly parameters: ConsensusParameters
   readonly roles: Roles<'fullNode' | 'lightClient'>
   readonly nonces: ReturnType<typeof nonceSearch>
+  /** Coins that exist before the first block. All nodes must agree on them. */
+  readonly genesisOutputs: readonly UnspentOutput[]
 }
 
 export function requestHeaders(peer: PeerId, chain: Blockchain, ctx: NodeContext): void {

@@ -61,7 +61,7 @@ export interface WaitingPayee {
 export const payeesMax = 20
 
 export const fullNodeHandlers: HandlersOfRole<ProofOfWork, FullNode, NodeContext> = {
-  start(ctx, durable = { type: 'fullNode', blockchain: initialBlockchain(ctx.options.parameters), mempool: [] }) {
+  start(ctx, durable = { type: 'fullNode', blockchain: initialBlockchain(ctx.options), mempool: [] }) {
     const node: FullNode = {
       role: 'fullNode',
       blockchain: restoredBlockchain(durable.blockchain),

@@ -31,7 +31,7 @@ export const proofOfWork = defineProtocol({
       storedBlocksMax: Math.max(options.storedBlocksMax, periodBlocks + 1),
     }
     const roles = assignRoles({ lightClient: options.lightClients, fullNode: 'rest' })
-    return { parameters, roles, nonces: nonceSearch(decisions, options.hashesPerSecond) }
+    return { parameters, roles, nonces: nonceSearch(decisions, options.hashesPerSecond), genesisOutputs: [] }
   },
   callTimeoutMs: options => options.blockIntervalMs,
   jobs: ({ nonces }) => ({ findNonce: nonces }),

@@ -10,7 +10,7 @@ const loaders: Readonly<Record<ActivityKind, () => Promise<Challenge>>> = {
 
   document: async () => (await import('./document/challenge.ts')).documentChallenge,
 
-  'proof-of-work': async () => (await import('./gossip/challenge.ts')).gossipChallenge,
+  'proof-of-work': async () => (await import('./proof-of-work/challenge.ts')).proofOfWorkChallenge,
 
   'proof-of-stake': async () => (await import('./proof-of-stake/challenge.ts')).stakeChallenge,
 

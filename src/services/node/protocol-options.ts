@@ -144,6 +144,10 @@ export const minerOptions = {
   halvingBlocks: 210_000,
 } as const satisfies OptionsOf<typeof proofOfWork>
 
+/** The seats mine, not their nodes. A game is too short for a retarget. */
+export const doubleSpendChallengeOptions = (genesisOutputs: OptionsOf<typeof proofOfWork>['genesisOutputs'] = []) =>
+  ({ ...minerOptions, initialWork: 80, genesisOutputs }) as const satisfies OptionsOf<typeof proofOfWork>
+
 /** With one slot per epoch, every validator attests to every block, and a block is final two slots later. */
 export const validatorOptions = {
   slotMs: 2000,
