@@ -44,7 +44,7 @@ const startingStatus: TeamStatus = {
 }
 
 /** What a bot would do. A minority cashes in or starts over at once, while a majority can afford to wait. */
-export function adviceFor(attack: Attack, game: GameNumber): Plan {
+function adviceFor(attack: Attack, game: GameNumber): Plan {
   const lead = leadOf(attack)
   const isRipe = game === 1 || attack.publicBlocks >= 6
   if (lead > 0) return attack.loot > 0 && isRipe ? 'publish' : 'mine'
