@@ -103,6 +103,8 @@ const codeModules: readonly CodeModule[] = [
     path: /^src\/services\/(classroom|live-lab)\//,
     mayImport: [
       'core',
+      'algorithms',
+      'diagram model',
       'faults',
       'trace',
       'storage',
