@@ -48,8 +48,8 @@ export const playerStyles = css`
 
 export const gameTitleOf = (game: GameNumber, t: Translator): string => t('Game {game} of 2', { game })
 
-export const roundTitleOf = (step: Step | null, t: Translator): string =>
-  step !== null && 'round' in step ? t('Round {number}', { number: step.round + 1 }) : ''
+export const roundTitleOf = (step: Step | null, count: number, t: Translator): string =>
+  step !== null && 'round' in step ? t('Round {number} of {count}', { number: step.round + 1, count }) : ''
 
 export const renderRules = (game: GameNumber, { rules }: Briefing): TemplateResult =>
   html`<ul class="rules ${game === 2 ? 'changed' : ''}">${rules.map(rule => html`<li>${rule}</li>`)}</ul>`
@@ -62,6 +62,8 @@ export interface CardOptions<Move> {
   readonly t: Translator
   readonly card: Card<Move>
   readonly step: Step | null
+  /** The game may end sooner. */
+  readonly roundCount: number
   /** Goes between the round's number and the goal. */
   readonly timer?: unknown
   readonly isEnabled: boolean
@@ -73,10 +75,10 @@ export interface CardOptions<Move> {
 
 /** Buttons are reused from round to round and are never `disabled`, so that they keep the focus. */
 export function renderCard<Move>(options: CardOptions<Move>): TemplateResult {
-  const { t, card, step, timer, mayType, notice } = options
+  const { t, card, step, roundCount, timer, mayType, notice } = options
   const { role, goal, facts = [], question, choices = [], field, feedback, notes = [] } = card
   const isShort = choices.length > 3 && choices.every(one => one.isSecondary || one.label.length <= shortLabelMax)
-  return html`<p class="round"><span>${roundTitleOf(step, t)}</span><span class="role">${role}</span></p>
+  return html`<p class="round"><span>${roundTitleOf(step, roundCount, t)}</span><span class="role">${role}</span></p>
     ${timer}
     ${step?.type === 'over' ? nothing : html`<p class="quiet">${goal}</p>`}
     ${facts.map(renderFact)}
@@ -130,14 +132,14 @@ function renderFact(fact: Fact): TemplateResult {
 }
 
 /** What a screen reader says about a card. The round is named only with a turn, so that waiting players are left in peace. */
-export function announcementsOf<Move>({ t, card, step, isEnabled, notice }: CardOptions<Move>): string[] {
+export function announcementsOf<Move>({ t, card, step, roundCount, isEnabled, notice }: CardOptions<Move>): string[] {
   const { role = '', feedback, announcement = '', question, choices = [] } = card
   const hasTurn = isEnabled || choices.some(({ isChosen }) => isChosen)
   return [
     role,
     feedback?.text ?? '',
     announcement,
-    hasTurn ? `${roundTitleOf(step, t)}: ${question}` : question,
+    hasTurn ? `${roundTitleOf(step, roundCount, t)}: ${question}` : question,
     notice,
   ]
 }

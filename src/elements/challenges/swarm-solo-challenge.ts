@@ -119,6 +119,7 @@ export class SwarmSoloChallenge extends LitElement {
         t,
         card,
         step: solo.step,
+        roundCount: challenge.rounds.length,
         isEnabled: solo.hasTurn,
         mayType: true,
         notice: '',

@@ -140,6 +140,12 @@ export class SwarmClassChallenge extends LitElement {
     const game = joined.challenge?.game
     const card = game && run.phase !== 'rules' ? this.#cardOptionsOf(game, run, viewer, joined) : null
     const result = resultFor(challenge, viewer)
+    if (result !== null && place === null) {
+      // A latecomer is not connected to the players, and so could not name them in the drawing.
+      const { headline, caption } = verdictFor(challenge, result)
+      const content = html`<div class="seat stack"><h3 tabindex="-1">${headline}</h3><p>${caption}</p></div>`
+      return { content, announcements: [headline, caption] }
+    }
     if (result !== null) {
       const { content, announcements } = this.#resultScreen(challenge, run, result)
       return {
@@ -176,12 +182,13 @@ export class SwarmClassChallenge extends LitElement {
       table.isSilent(number) &&
         lesson.hasTimers &&
         t('You have missed two turns, so rounds may end without you. Choose to rejoin.'),
-      table.hasMissedTurn(number) && t('Your last turn ran out, and the game went on without your choice.'),
+      table.hasMissedTurn(number) && t('Your last turn ran out, so your node chose for you.'),
     ]
     return {
       t,
       card,
       step: table.step,
+      roundCount: game.challenge.rounds.length,
       timer: isPlaying && lesson.hasTimers ? renderTimer(game.countdown, t) : nothing,
       isEnabled: game.mayMove,
       mayType: lesson.mayType,
@@ -209,7 +216,7 @@ export class SwarmClassChallenge extends LitElement {
       return { content: html`${groups}<div class="board" tabindex="-1">${content}</div>`, announcements }
     }
     const briefing = challenge.briefingOf(run.game, t)
-    const { title, details } = this.#stateOf(run, stage)
+    const { title, details } = this.#stateOf(challenge, run, stage)
     return {
       content: html`<div class="board">
           <div class="state stack"><h3 tabindex="-1">${title}</h3>${details}</div>
@@ -219,7 +226,11 @@ export class SwarmClassChallenge extends LitElement {
     }
   }
 
-  #stateOf(run: ClassChallenge, { lesson, students, game }: StageState): { title: string; details: TemplateResult } {
+  #stateOf(
+    { rounds }: Challenge,
+    run: ClassChallenge,
+    { lesson, students, game }: StageState,
+  ): { title: string; details: TemplateResult } {
     const { t } = this
     if (run.phase === 'rules') {
       const count = students.filter(({ isPresent }) => isPresent).length
@@ -235,7 +246,7 @@ export class SwarmClassChallenge extends LitElement {
     const count = game?.decidingCount ?? null
     const between = game === null || game.step.type === 'opening' ? t('Starting…') : t('Finishing…')
     return {
-      title: run.isPaused ? t('Paused') : roundTitleOf(game?.step ?? null, t) || between,
+      title: run.isPaused ? t('Paused') : roundTitleOf(game?.step ?? null, rounds.length, t) || between,
       details: html`${lesson.hasTimers ? renderTimer(game?.countdown ?? null, t) : nothing}
         <p>${count === null ? t('Decide on your device.') : t('{count, plural, =0 {Everyone has decided.} one {# student is deciding.} other {# students are deciding.}}', { count })}</p>
         ${game?.text ? html`<p>${t(game.text)}</p>` : nothing}`,

@@ -189,7 +189,7 @@ export class SwarmClassStudent extends LitElement {
     // A game's card needs the whole screen.
     const isPlaying = challenge !== null && challenge.phase !== 'rules'
     const labsText = this.#labsState === 'failed' ? t('The lab could not be loaded. Reload the page.') : t('Loading…')
-    return html`<h2 class=${isPlaying ? 'unseen' : ''} aria-live="polite">${title}</h2>
+    return html`<h2 class=${challenge === null ? '' : 'unseen'} aria-live="polite">${title}</h2>
       ${step.text === '' || isPlaying ? nothing : html`<div class="task ${isAlone ? 'alone' : ''}" tabindex=${isAlone ? nothing : 0}>${markdown(step.text)}</div>`}
       ${renderBallot(session, t)}
       ${activity === null ? nothing : this.#renderActivity(activity)}

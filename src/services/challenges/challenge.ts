@@ -111,7 +111,7 @@ export interface Verdict {
 
 export interface Challenge<P extends Parts = any> {
   readonly schemas: { readonly [Name in 'move' | 'message' | 'report' | 'outcome']: Schema<P[Name]> }
-  /** A larger class plays in several groups, which differ in size by at most one. */
+  /** A larger class plays in several groups of about the same size. */
   readonly groupSizeMax: number
   /** The result shows one group in detail, so the instructor gets to choose which. */
   readonly showsOneGroup?: true

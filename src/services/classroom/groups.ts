@@ -41,6 +41,30 @@ export function splitEvenly(students: readonly PeerId[], count: number): PeerId[
   return Array.from({ length: count }, (_, index) => students.slice(startOf(index), startOf(index + 1)))
 }
 
+/**
+ * Groups of at most `sizeMax` for the students who are present. Unless the number of groups has to change, students keep
+ * their group and their index in it. Only a group's last member may move, to close a gap that no newcomer has filled.
+ */
+export function regroup(
+  previous: readonly (readonly PeerId[])[],
+  present: readonly PeerId[],
+  sizeMax: number,
+): PeerId[][] {
+  const count = Math.ceil(present.length / sizeMax)
+  if (count !== previous.length) return splitEvenly(present, count)
+  const seated = new Set(previous.flat())
+  const newcomers = present.filter(student => !seated.has(student))
+  const groups = previous.map(members => {
+    const seats = members.map(member => (present.includes(member) ? member : newcomers.shift()))
+    const filled = seats.filter(student => student !== undefined)
+    const kept = seats.slice(0, filled.length)
+    return kept.flatMap(student => student ?? filled.splice(-1))
+  })
+  for (const student of newcomers)
+    groups.reduce((smallest, one) => (one.length < smallest.length ? one : smallest)).push(student)
+  return groups.some(({ length }) => length === 0) ? splitEvenly(present, count) : groups
+}
+
 /** Adds each student who has no group to the one with the fewest students present. Returns null if there are none. */
 export function withLatecomers(groups: readonly LessonGroup[], present: readonly PeerId[]): LessonGroup[] | null {
   const [placed, isPresent] = [new Set(groups.flatMap(membersOf)), new Set(present)]

@@ -40,7 +40,7 @@ test('the instructor controls a game, in which a student keeps the focus and sur
   await instructor.getByLabel('Timers').uncheck()
   await expect(announcementsOn(ann)).toContainText('The instructor will start the game.')
   await next(instructor)
-  await expect(announcementsOn(ann)).toContainText('Round 1:')
+  await expect(announcementsOn(ann)).toContainText('Round 1 of 12:')
 
   await press(instructor, 'Pause')
   await expect(announcementsOn(ann)).toContainText('The instructor has paused the game.')
@@ -49,10 +49,10 @@ test('the instructor controls a game, in which a student keeps the focus and sur
 
   await choicesOn(ann).first().press('Enter')
   await choicesOn(bob).first().press('Enter')
-  await expect(announcementsOn(ann)).toContainText('Round 2:')
+  await expect(announcementsOn(ann)).toContainText('Round 2 of 12:')
   await expect(choicesOn(ann).first()).toBeFocused()
 
-  await expect(announcementsOn(bob)).toContainText('Round 2:')
+  await expect(announcementsOn(bob)).toContainText('Round 2 of 12:')
   const card = await gameOn(bob).locator('.seat').innerText()
   await bob.reload()
   await expect(gameOn(bob).locator('.seat')).toHaveText(card, { useInnerText: true })

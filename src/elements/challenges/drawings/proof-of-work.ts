@@ -102,8 +102,6 @@ function renderOdds(result: WorkResult, { width, height }: Size) {
   const rowHeight = Math.min((height - top - lineHeight) / waitLabels.length, 64)
   const barHeight = Math.min(Math.max(rowHeight - 26, 6), 18)
   const textY = (row: number) => top + row * rowHeight + (rowHeight - barHeight) / 2 + 5
-  // Honest customers always pay, so a scale up to 100% would stay partly empty.
-  const oddsMax = Math.max(0.6, ...columns.flatMap(({ rows }) => rows.map(({ odds }) => odds)))
   return svg`<text class="start strong" y="16">${t('Orders lost, by confirmations')}</text>
     ${waitLabels.map((label, row) => svg`<text class="start strong" y=${textY(row) + barHeight / 2}>${label}</text>`)}
     ${columns.map(
@@ -114,10 +112,10 @@ function renderOdds(result: WorkResult, { width, height }: Size) {
         <text class="start quiet" y=${16 + lineHeight}>${title}</text>
         ${rows.map(
           ({ played, odds }, row) => svg`<g transform="translate(0 ${textY(row)})">
-            <text class="start">${played}</text><text class="end strong" x=${trackWidth}>${percentOf(odds, result)}</text>
+            <text class="start strong">${percentOf(odds, result)}</text><text class="end quiet" x=${trackWidth}>(${played})</text>
             <rect class="track" y="4" width=${trackWidth} height=${barHeight}></rect>
-            <rect class="bar" y="4" width=${(trackWidth * odds) / oddsMax} height=${barHeight}></rect></g>`,
+            <rect class="bar" y="4" width=${trackWidth * odds} height=${barHeight}></rect></g>`,
         )}</g>`,
     )}
-    <text class="start quiet" y=${top + waitLabels.length * rowHeight + 15}>${t('Bars and %: simulated games')}</text>`
+    <text class="start quiet" y=${top + waitLabels.length * rowHeight + 15}>${t('Simulated (and in your games)')}</text>`
 }

@@ -18,7 +18,7 @@ export const stakeChallenge: Challenge<StakeParts> = {
     goal: t('Earn as many coins as you can in three forks.'),
     rules: [
       game === 1
-        ? t('You are one of six validators, each with {stake} coins staked.', coins)
+        ? t('You are one of six validators. In every fork, each stakes another {stake} coins.', coins)
         : t('New rule: attesting to both branches costs at least {penaltyMin} of your {stake} staked coins.', coins),
       t('In each fork, attest to branch A, to branch B or to both.'),
       t('Four of the six validators finalize a branch. It pays {reward} coins to each one that attested to it.', coins),

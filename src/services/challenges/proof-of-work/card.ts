@@ -70,9 +70,10 @@ export function merchantCardOf(shop: Shop | undefined, step: Step, { t }: NameCo
   }
 }
 
-function newsOf({ news }: Offer, t: Translator): Feedback | null {
+function newsOf({ news, isStalled }: Offer, t: Translator): Feedback | null {
   const { undoneBlocks, lost, canceled } = news
-  if (undoneBlocks === 0) return null
+  if (undoneBlocks === 0)
+    return isStalled ? { tone: 'neutral', text: t('No new block has confirmed it. Mining takes luck.') } : null
   const cause = t('A reorganization replaced {undoneBlocks, plural, one {# block} other {# blocks}}.', news)
   const after = (tone: Feedback['tone'], effect: string) => ({ tone, text: `${cause} ${effect}` })
   if (lost > 0) return after('bad', t('You lost the goods of {lost, plural, one {# order} other {# orders}}.', news))

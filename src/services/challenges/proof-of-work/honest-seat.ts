@@ -75,6 +75,11 @@ export class HonestSeat implements Seat<WorkParts> {
     return this.#undecided?.botMove ?? { type: 'wait' }
   }
 
+  /** Nobody should be named for losing goods that they did not choose to ship. */
+  missedMove(): WorkParts['move'] {
+    return { type: 'wait' }
+  }
+
   receive(from: number, message: WorkParts['message']): void {
     if (message.type !== 'protocol') return
     this.#node.receive(nodeOf(from), message.message)

@@ -25,6 +25,8 @@ export interface Offer {
   readonly height: number
   readonly reward: number
   readonly isLastRound: boolean
+  /** The order had as many confirmations in the previous round. */
+  readonly isStalled: boolean
   /** What has happened since the previous round. */
   readonly news: { readonly undoneBlocks: number; readonly lost: number; readonly canceled: number }
 }
@@ -72,6 +74,7 @@ export class Shop {
 
   makeOffer(round: number): void {
     const order = this.orders.at(-1)
+    const previous = this.offer
     this.chosen = null
     this.offer = null
     if (order === undefined || order.shipment || order.isReversed) return
@@ -82,6 +85,7 @@ export class Shop {
       height: heightOf(this.#node),
       reward: rewardAfter(round - order.firstRound),
       isLastRound: round === roundCount - 1,
+      isStalled: previous?.order === this.orders.length - 1 && previous.confirmations === depth + 1,
       news: this.#news,
     }
     this.#news = noNews

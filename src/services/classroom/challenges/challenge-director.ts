@@ -8,7 +8,7 @@ import type { Room } from '../../../network/room/room.ts'
 import { loadChallenge } from '../../challenges/catalog.ts'
 import type { Challenge } from '../../challenges/challenge.ts'
 import type { ClassSession } from '../class-session.ts'
-import { splitEvenly } from '../groups.ts'
+import { regroup } from '../groups.ts'
 import type { ChallengeSubject } from '../lesson-plan.ts'
 import type { ClassChallenge } from './class-challenge.ts'
 import { type GameProgress, HostedGame } from './hosted-game.ts'
@@ -34,6 +34,7 @@ export class ChallengeDirector {
   readonly #options: ChallengeDirectorOptions
   #hosted = { runId: '', closed: new AbortController(), game: null as HostedGame | null }
   #isResultNew = false
+  #latest: ClassChallenge | null = null
   /** By the title of their step. */
   readonly #finished = new Map<string, ClassChallenge>()
 
@@ -81,7 +82,7 @@ export class ChallengeDirector {
       seed: randomInteger(32),
       texts: this.#options.textsOf(challenge, givenTexts),
       // The students connect to each other while the instructor explains the rules.
-      groups: this.#groupsFor(challenge),
+      groups: this.#groupsFor(kind, challenge),
       projected: 0,
       isPaused: false,
       outcome: null,
@@ -93,7 +94,8 @@ export class ChallengeDirector {
     const run = this.#run
     const move = this.nextMove
     if (run === null) return
-    if (move === 'startGame') this.change({ phase: 'playing', groups: this.#groupsFor(await loadChallenge(run.kind)) })
+    if (move === 'startGame')
+      this.change({ phase: 'playing', groups: this.#groupsFor(run.kind, await loadChallenge(run.kind)) })
     if (move === 'nextGame')
       this.change({ ...(await this.create({ ...run, game: 2, hasSequel: false })), texts: run.texts })
     if (move !== 'closeRound') return
@@ -129,6 +131,7 @@ export class ChallengeDirector {
 
   /** Call this after every change of the class. */
   update(): void {
+    this.#latest = this.#run ?? this.#latest
     const run = this.#run?.phase === 'playing' && this.#options.session.isLeading ? this.#run : null
     if ((run?.runId ?? '') === this.#hosted.runId) return this.#hosted.game?.update()
     this.close()
@@ -145,10 +148,10 @@ export class ChallengeDirector {
     return this.#options.session.lesson.challenge
   }
 
-  /** In a fixed order, so that both games have the same groups unless someone has come or gone. */
-  #groupsFor({ groupSizeMax }: Challenge): PeerId[][] {
-    const students = this.#options.session.students.toSorted()
-    return splitEvenly(students, Math.ceil(students.length / groupSizeMax))
+  /** Students keep their seats from game to game, because roles rotate by seat. */
+  #groupsFor(kind: ClassChallenge['kind'], { groupSizeMax }: Challenge): PeerId[][] {
+    const previous = this.#latest?.kind === kind ? this.#latest.groups : []
+    return regroup(previous, this.#options.session.students.toSorted(), groupSizeMax)
   }
 
   async #host(run: ClassChallenge, signal: AbortSignal): Promise<void> {

@@ -26,6 +26,11 @@ const voting =
 describe('the proof-of-work challenge', () => {
   checkContract(challenge)
 
+  it('ships nothing for a merchant who never answers', () => {
+    const { reports } = playOut(challenge, setupOf(challenge, 2, 1, 1), () => null)
+    expect(reports[0]).toMatchObject({ type: 'honest', sales: [] })
+  })
+
   it.each([
     [1, 0.3],
     [2, 0.55],

@@ -1,11 +1,11 @@
 // How a class is split into groups, and which faults a command causes in each.
 
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
 import { listedMax } from '../../../../src/network/room/roster/roster-state.ts'
 import { classPermissions } from '../../../../src/services/classroom/class-cluster.ts'
 import { faultsFor } from '../../../../src/services/classroom/group-faults.ts'
-import { splitIntoGroups, withLatecomers } from '../../../../src/services/classroom/groups.ts'
+import { regroup, splitIntoGroups, withLatecomers } from '../../../../src/services/classroom/groups.ts'
 import { emptyLesson, groupsMax, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 
 const sizesOf = (students: number, size: number) =>
@@ -78,3 +78,23 @@ it.for([
     expect(faultsFor('partition', nodes, summary)).toMatchObject([{ groups: [minority.split(' '), expect.anything()] }])
   },
 )
+
+describe('regrouping for the next game', () => {
+  const idsOf = (letters: string) => [...letters].map(peerId)
+  const after = (previous: string, present: string) =>
+    regroup(previous.split(' ').map(idsOf), idsOf(present), 4)
+      .map(group => group.join(''))
+      .join(' ')
+
+  it('keeps every seat when a newcomer joins', () => {
+    expect(after('bcd ef', 'abcdef')).toBe('bcd efa')
+  })
+
+  it('gives an empty seat to a newcomer, or else to the last member', () => {
+    expect([after('bcde fgh', 'acdefgh'), after('abcd efg', 'bcdefg')]).toEqual(['acde fgh', 'dbc efg'])
+  })
+
+  it('splits again when the number of groups changes, or a group has emptied', () => {
+    expect([after('abcd', 'abcde'), after('abc de', 'abc'), after('abcd', '')]).toEqual(['abc de', 'abc', ''])
+  })
+})
