@@ -81,20 +81,24 @@ it.for([
 
 describe('regrouping for the next game', () => {
   const idsOf = (letters: string) => [...letters].map(peerId)
-  const after = (previous: string, present: string) =>
+  const regrouped = (previous: string, present: string) =>
     regroup(previous.split(' ').map(idsOf), idsOf(present), 4)
       .map(group => group.join(''))
       .join(' ')
 
   it('keeps every seat when a newcomer joins', () => {
-    expect(after('bcd ef', 'abcdef')).toBe('bcd efa')
+    expect(regrouped('bcd ef', 'abcdef')).toBe('bcd efa')
   })
 
   it('gives an empty seat to a newcomer, or else to the last member', () => {
-    expect([after('bcde fgh', 'acdefgh'), after('abcd efg', 'bcdefg')]).toEqual(['acde fgh', 'dbc efg'])
+    expect([regrouped('bcde fgh', 'acdefgh'), regrouped('abcd efg', 'bcdefg')]).toEqual(['acde fgh', 'dbc efg'])
   })
 
   it('splits again when the number of groups changes, or a group has emptied', () => {
-    expect([after('abcd', 'abcde'), after('abc de', 'abc'), after('abcd', '')]).toEqual(['abc de', 'abc', ''])
+    expect([regrouped('abcd', 'abcde'), regrouped('abc de', 'abc'), regrouped('abcd', '')]).toEqual([
+      'abc de',
+      'abc',
+      '',
+    ])
   })
 })
