@@ -16,15 +16,10 @@ export interface ResultDrawing<Outcome = any> {
 
 const loaders: Readonly<Record<ActivityKind, () => Promise<{ readonly drawing: ResultDrawing }>>> = {
   gossip: () => import('./drawings/gossip.ts'),
-
   dht: () => import('./drawings/dht.ts'),
-
   document: () => import('./drawings/document.ts'),
-
   'proof-of-work': () => import('./drawings/proof-of-work.ts'),
-
   'proof-of-stake': () => import('./drawings/proof-of-stake.ts'),
-
   vote: () => import('./drawings/vote.ts'),
 }
 

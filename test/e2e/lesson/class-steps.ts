@@ -34,8 +34,7 @@ export async function teach(instructor: View): Promise<string> {
 export async function teachFile(instructor: Page, file: URL): Promise<string> {
   const [chooser] = await Promise.all([instructor.waitForEvent('filechooser'), press(instructor, 'Open a lesson file')])
   await chooser.setFiles(fileURLToPath(file))
-  await press(instructor.locator('swarm-lesson-editor'), 'Teach')
-  return await classLinkOn(instructor)
+  return await teach(instructor)
 }
 
 export async function joinClass(student: Page, link: string, name?: string): Promise<Page> {
