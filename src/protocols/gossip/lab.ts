@@ -75,6 +75,14 @@ const mutants: readonly Mutant<GossipOptions, GossipDecisions>[] = [
     demonstration: { scenario: 'fifty-people' },
     decisions: { hasLostInterest: () => false },
   },
+  {
+    name: 'contactsNobody',
+    title: 'No contacts',
+    description: 'A node contacts no peers, so it gets no feedback and never loses interest in a rumor.',
+    breaks: 'rumors-die',
+    demonstration: { scenario: 'fifty-people' },
+    decisions: { contacts: () => [] },
+  },
 ]
 
 const write: RequestForm<Gossip, unknown, Gossip['requests']['write']['request']> = {

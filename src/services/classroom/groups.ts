@@ -36,7 +36,7 @@ export function splitIntoGroups(students: readonly PeerId[], size: number): Peer
 }
 
 /** The sizes of the groups differ by at most one. */
-export function splitEvenly(students: readonly PeerId[], count: number): PeerId[][] {
+function splitEvenly(students: readonly PeerId[], count: number): PeerId[][] {
   const startOf = (index: number) => Math.ceil((index * students.length) / count)
   return Array.from({ length: count }, (_, index) => students.slice(startOf(index), startOf(index + 1)))
 }

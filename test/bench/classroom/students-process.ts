@@ -67,6 +67,7 @@ class StudentInNode implements Student {
       records: emptyRecords(),
       storage: { get: () => null, set() {} },
       words: () => ({ removedStudent: 'Removed student', reserved: [], nameStems: [] }),
+      textsOf: () => [],
       loadLabTools: async () => labTools,
       onSave() {},
     })
