@@ -42,7 +42,7 @@ export class GossipSeat implements Seat<GossipParts> {
   readonly #context: SeatContext<GossipParts['message']>
   readonly #node: SeatNode<Gossip, GossipNode>
   /** The protocol's k, for a bot. Like people, bots differ in how soon they give up. */
-  readonly #patience: number
+  readonly #uselessCallsMax: number
   #skippedRound: number | null = null
 
   constructor(context: SeatContext<GossipParts['message']>) {
@@ -51,7 +51,7 @@ export class GossipSeat implements Seat<GossipParts> {
     this.neighbors = neighborsOf(setup, seat)
     this.playerCount = seatCountOf(setup)
     this.mayAsk = setup.game === 2
-    this.#patience = context.random.between(1, 2)
+    this.#uselessCallsMax = context.random.between(1, 2)
     this.#node = context.runNode({
       protocol: gossip(gossipChallengeOptions(this.mayAsk)),
       self: nodeOf(seat),
@@ -123,7 +123,11 @@ export class GossipSeat implements Seat<GossipParts> {
       return this.mayAsk && this.round >= botAsksFromRound
         ? { type: 'call', seat: random.pick(this.neighbors) }
         : { type: 'wait' }
-    return gossipDecisions.hasLostInterest(this.uselessCount, { lossOfInterest: 'counter', k: this.#patience }, random)
+    return gossipDecisions.hasLostInterest(
+      this.uselessCount,
+      { lossOfInterest: 'counter', k: this.#uselessCallsMax },
+      random,
+    )
       ? { type: 'stop' }
       : { type: 'call', seat: random.pick(this.neighbors.filter(seat => !this.sources.has(seat))) }
   }

@@ -129,7 +129,7 @@ export interface Roles {
 
 const range = (length: number) => Array.from({ length }, (_, index) => index)
 
-/** People swap roles between the games. One person alone stays a merchant, to see the same patience fail. */
+/** People swap roles between the games. A solo player stays a merchant, to see that waiting no longer helps. */
 export function rolesOf({ game, people }: Setup): Roles {
   const team = people < 2 ? [] : range(people).filter(seat => seat % 2 === game % 2)
   return {

@@ -1,4 +1,4 @@
-// Says who lost goods, and compares each merchant's patience with simulated games.
+// Says who lost goods, and compares the losses for each number of confirmations with simulated games.
 
 import type { TextSection } from '../../activities/text-view.ts'
 import type { NameContext, Result, Verdict } from '../challenge.ts'

@@ -25,7 +25,7 @@ function lostShareAfter(wanted: number, game: GameNumber, runs: number): number 
   return lostShareOf(totalOf(losses))
 }
 
-describe('patience in the proof-of-work challenge', { timeout: 120_000 }, () => {
+describe('waiting for confirmations in the proof-of-work challenge', { timeout: 120_000 }, () => {
   it('loses far fewer goods against 30% of the hash power', () => {
     const hasty = lostShareAfter(1, 1, 80)
     expect(hasty).toBeGreaterThan(0.05)

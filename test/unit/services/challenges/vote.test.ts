@@ -105,7 +105,7 @@ describe('the Byzantine vote challenge', () => {
     }
   })
 
-  it('shows a loyal player the same cards whoever the traitor is, as long as the messages are the same', () => {
+  it('shows a loyal player only the messages, and not which player is the traitor', () => {
     const honest: Play = (seat, random, number) =>
       (seat as VoteSeat).due === 'cast'
         ? { type: 'cast', ballot: 'attack' }
