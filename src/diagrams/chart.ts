@@ -2,12 +2,10 @@
 
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import { type ChartPoint, type ChartScale, chartScale, finitePoints, placeTexts } from './chart-scale.ts'
+import { chartTable } from './chart-table.ts'
 import type { ChartPart, ThresholdOption } from './model/parts.ts'
 import type { RenderContext } from './render-context.ts'
 import { styled } from './style-map.ts'
-
-/** Screen readers get a table with up to this many rows instead of the lines. */
-const tableRowsMax = 12
 
 /** Letter widths as a percentage of a 300 px and a 700 px plot. Labels are placed for both, and CSS picks one. */
 const letterWidths = [
@@ -27,10 +25,9 @@ export class OptionChanged extends CustomEvent<{
 }
 
 export function renderChart(part: ChartPart, { isStatic, t }: RenderContext): TemplateResult {
-  const { x, y, series, now, threshold, thresholdOption, bands = [], label } = part
+  const { x, y, series, now, threshold, thresholdOption, bands = [] } = part
   const scale = chartScale(part)
   const at = (left: number, top: number) => styled({ left: `${left}%`, top: `${top}%` })
-  const name = label ?? `${y.text}, ${x.text}`
   return html`<div class="chart">
     <p class="y-name" aria-hidden="true">${y.text}</p>
     <div class="plot">
@@ -55,10 +52,7 @@ export function renderChart(part: ChartPart, { isStatic, t }: RenderContext): Te
       ${threshold === undefined || thresholdOption === undefined || isStatic ? nothing : renderThresholdSlider(threshold, thresholdOption, scale, t.number)}
     </div>
     <p class="x-name" aria-hidden="true">${x.text}</p>
-    <table class="unseen"><caption>${name}</caption>
-      <thead><tr><th scope="col">${x.text}</th>${series.map(({ text }) => html`<th scope="col">${text ?? y.text}</th>`)}</tr></thead>
-      <tbody>${sampleRows(part, t.number).map(([first, ...values]) => html`<tr><th scope="row">${first}</th>${values.map(value => html`<td>${value}</td>`)}</tr>`)}</tbody>
-    </table>
+    ${renderTable(part, t.number)}
   </div>`
 }
 
@@ -102,13 +96,15 @@ function renderTip(
   return html`<i class="tip" data-hue=${series.hue ?? 'none'} ${place}></i>`
 }
 
-function sampleRows({ series }: ChartPart, format: (value: number) => string): readonly (readonly string[])[] {
-  const columns = series.map(finitePoints)
-  const longest = columns.reduce((most, points) => (points.length > most.length ? points : most), [])
-  const step = Math.max(1, Math.ceil(longest.length / tableRowsMax))
-  return longest
-    .filter((_, index) => index % step === 0)
-    .map(([x]) => [format(x), ...columns.map(points => format(points.findLast(([at]) => at <= x)?.[1] ?? 0))])
+function renderTable(part: ChartPart, format: (value: number) => string): TemplateResult {
+  const { caption, headings, rows } = chartTable(part)
+  return html`<table class="unseen"><caption>${caption}</caption>
+    <thead><tr>${headings.map(heading => html`<th scope="col">${heading}</th>`)}</tr></thead>
+    <tbody>${rows.map(
+      ([position, ...values]) =>
+        html`<tr><th scope="row">${format(position)}</th>${values.map(value => html`<td>${value === null ? '–' : format(value)}</td>`)}</tr>`,
+    )}</tbody>
+  </table>`
 }
 
 export const chartStyles = css`
