@@ -83,6 +83,13 @@ export const proofOfStake = defineProtocol({
     return node
   },
 
+  /** A node can start before it hears of the members that joined later, who may be the only ones still running. */
+  onPeers(node, peers, ctx) {
+    if (node.isStarted) return
+    const latecomers = [...peers].filter(peer => !ctx.initialMembers.includes(peer))
+    if (latecomers.length > 0) requestBlocks(node, ctx.random.pick(latecomers), ctx)
+  },
+
   onMessage: {
     block(node, { block }, from, ctx) {
       receiveBlocks(node, [block], from, ctx)

@@ -168,7 +168,7 @@ test('a newcomer gets the finalized chain from peers that are not validators', l
   await until(() => eve.node!.finalized.epoch > 20) // The genesis block has been pruned.
   await peers.close(...founders)
   const [fay] = await peers.open('fay')
-  await until(() => fay.node!.head === eve.node!.head, 20_000)
+  await until(() => fay.node!.head === eve.node!.head, 1000) // Before its first slot, when it would ask a random member.
   await vi.advanceTimersByTimeAsync(4000)
   expect([fay.node!.finalized, balanceOf(fay, 'eve')]).toEqual([eve.node!.finalized, 200])
 })
