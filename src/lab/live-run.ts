@@ -47,7 +47,7 @@ interface LiveRecording<V extends ProtocolSchema> {
 }
 
 /** The settings that are fixed when the cluster is created. */
-interface LiveRunParameters {
+export interface LiveRunParameters {
   readonly scenario: string
   readonly mutant: string | null
   readonly options: Readonly<Record<string, WireValue>>

@@ -4,7 +4,7 @@ import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { propertiesUndecidedAfterGap } from '../../../../src/lab/live-property-verdicts.ts'
 import type { JoinOptions } from '../../../../src/network/app/join/join-room.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
-import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
+import { keyValueWorkload, lightWorkload } from '../../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import type { Recording } from '../../../../src/services/cluster/recording/recording.ts'
 import { joinRoom, type RoomWithServices } from '../../../../src/services/join-room.ts'
@@ -40,6 +40,9 @@ declare global {
 
 window.clusterWarnings = []
 
+/** With the simulator's timeouts, tabs on a busy machine would do little but hold elections and retry. */
+const options = raftLab.onRealPeers?.options ?? {}
+
 let room: RoomWithServices
 let recording: Recording<any, any>
 
@@ -49,7 +52,7 @@ window.take = async options => {
 }
 
 window.openCluster = async participants => {
-  const protocol = raftLab.protocol({})
+  const protocol = raftLab.protocol(options)
   const permissions = { mayInject: () => true }
   window.cluster =
     room.self === participants[0]
@@ -71,13 +74,14 @@ window.leader = () => {
   return leaders.sort((left, right) => right.term - left.term)[0] ?? null
 }
 
-window.startClients = count => window.cluster.startLoad(keyValueWorkload(count))
+window.startClients = count =>
+  window.cluster.startLoad({ ...keyValueWorkload(count), attemptTimeoutMs: lightWorkload.attemptTimeoutMs })
 
 window.answered = () =>
   recording.events.filter(one => one.type === 'completed' && one.outcome.type === 'answered').length
 
 window.judge = () => {
-  const run = recordedRunOf(recording, raftLab)
+  const run = recordedRunOf(recording, raftLab, { options })
   const { history, divergence } = run
   const { operations } = history
   return {

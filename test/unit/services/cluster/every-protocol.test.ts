@@ -34,14 +34,14 @@ describe.each(sampleLabFolders)('$folder in a live cluster', ({ lab }) => {
     const safety = new Set(lab.properties.filter(({ type }) => type === 'safety').map(({ id }) => id))
     for (const recording of recordings) {
       expect([recording.isCaughtUp, recording.firstGapIndex]).toEqual([true, null])
-      const run = recordedRunOf(recording, lab, scenario.name)
+      const run = recordedRunOf(recording, lab, { scenario: scenario.name })
       expect(run.divergence).toBe(null)
       const reports = run.propertyVerdicts.reportsAt(run.history.length).filter(({ id }) => safety.has(id))
       expect(reports.filter(({ verdict }) => isViolation(verdict))).toEqual([])
       expect(reports.length).toBeGreaterThan(0)
     }
     // A window that has slid begins with checkpoints, and can be exported like any other trace.
-    const exported = recordedRunOf(window, lab, scenario.name)
+    const exported = recordedRunOf(window, lab, { scenario: scenario.name })
     expect(exported.divergence).toBe(null)
     const reports = exported.propertyVerdicts.reportsAt(exported.history.length)
     expect(reports.filter(({ id, verdict }) => safety.has(id) && verdict.type === 'violated')).toEqual([])

@@ -3,13 +3,17 @@
 import type { PropertyVerdict } from '../../../../src/engine/checkers/properties/property-monitor.ts'
 import type { Lab } from '../../../../src/lab/define-lab.ts'
 import { gapReason } from '../../../../src/lab/live-property-verdicts.ts'
-import { liveTraceHeader } from '../../../../src/lab/live-run.ts'
+import { type LiveRunParameters, liveTraceHeader } from '../../../../src/lab/live-run.ts'
 import { RecordedRun } from '../../../../src/lab/recorded-run.ts'
 import type { Recording } from '../../../../src/services/cluster/recording/recording.ts'
 
-/** `scenario` determines the options with which the cluster runs; by default those of the protocol. */
-export function recordedRunOf(recording: Recording, lab: Lab, scenario = scenarioWithoutOptions(lab)): RecordedRun {
-  const choice = { scenario, mutant: null, options: {} }
+/** The cluster must have run with the options of `scenario`, overridden by `options`. */
+export function recordedRunOf(
+  recording: Recording,
+  lab: Lab,
+  { scenario = scenarioWithoutOptions(lab), options = {} }: Partial<LiveRunParameters> = {},
+): RecordedRun {
+  const choice = { scenario, mutant: null, options }
   const header = liveTraceHeader({
     lab,
     cluster: recording,
