@@ -35,7 +35,7 @@ test('tabs follow their opener into a live lab and back, and outlive it', async 
   await first.getByRole('listitem').filter({ hasText: 'Next lab' }).getByRole('link').click()
   await expect(third).toHaveURL(/protocol=(?!kademlia)/, { timeout: 30_000 })
 
-  await first.evaluate(() => history.go(-2))
+  await first.evaluate(() => void setTimeout(() => history.go(-2))) // Navigating at once could destroy the caller.
   for (const tab of [second, third]) await expect(demoOn(tab)).toHaveText('DHT lookup')
   expect(await third.evaluate(() => history.length)).toBe(1)
 
