@@ -18,10 +18,14 @@ const folder = `test-results/${tier}`
 rmSync(`${folder}/pages`, { recursive: true, force: true })
 mkdirSync(folder, { recursive: true })
 
+const stepLimitMs = (tier === 'full' ? 180 : 45) * 60_000
+/** Playwright stops itself and writes its report. Killing its shell would leave it running during the next steps. */
+const playwrightLimitMs = stepLimitMs - 60_000
+
 function commandOf({ name, runner, args }: Step, report: string): string {
   if (runner === 'npm') return `npm run ${args}`
   if (runner === 'playwright')
-    return `playwright test --forbid-only --reporter=list,json --output=${folder}/${name} ${args}`
+    return `playwright test --forbid-only --global-timeout=${playwrightLimitMs} --reporter=list,json --output=${folder}/${name} ${args}`
   const filters = tiersAfter(tier).map(tag => `--tags-filter="not ${tag}"`)
   return `vitest run --allowOnly=false --reporter=default --reporter=json --outputFile=${report} ${filters.join(' ')} ${args}`
 }
@@ -49,7 +53,7 @@ for (const step of steps) {
   const { status } = spawnSync(commandOf(step, report), {
     shell: true,
     stdio: 'inherit',
-    timeout: (tier === 'full' ? 180 : 45) * 60_000,
+    timeout: stepLimitMs,
     env: {
       ...process.env,
       // Every process spends 0.1 s reading extra certificates, which only the steps that install packages need.

@@ -100,7 +100,7 @@ describe.each(Object.entries(activityWorkloads))('%s', { timeout: 600_000 }, (na
   })
 })
 
-describe.runIf(isEndurance || benchmarkSizes).each(challenges)('%s', { timeout: 600_000 }, (name, kind) => {
+describe.each(challenges)('%s', { timeout: 600_000, tags: ['full'] }, (name, kind) => {
   it.each(sizes)('stays within its bounds and three minutes among %i students, of whom one is silent', async size => {
     const hall = await PlayingClass.open(size, lessonOf(`challenge: ${kind}; game: 2`), idOf)
     for (const { room } of hall.students.filter(isSlow)) hall.network.slowDown(room.self)
