@@ -18,7 +18,7 @@ const folder = `test-results/${tier}`
 rmSync(`${folder}/pages`, { recursive: true, force: true })
 mkdirSync(folder, { recursive: true })
 
-const stepLimitMs = (tier === 'full' ? 180 : 45) * 60_000
+const stepLimitMs = (tier === 'full' ? 180 : 60) * 60_000
 /** Playwright stops itself and writes its report. Killing its shell would leave it running during the next steps. */
 const playwrightLimitMs = stepLimitMs - 60_000
 

@@ -30,6 +30,9 @@ const sampleLabs: Partial<Record<Tier, readonly string[]>> = {
 /** Whether a sweep over the labs includes this one. */
 export const isInSample = (lab: string): boolean => sampleLabs[currentTier ?? 'full']?.includes(lab) ?? true
 
+/** Playwright details for one of several variations of a test. Those outside the sample run only in the full tier. */
+export const fullUnless = (isSampled: boolean) => ({ tag: isSampled ? [] : ['@full'] })
+
 /** Whether randomized and repetitive tests run at full scale. */
 export const isEndurance = currentTier === 'full'
 

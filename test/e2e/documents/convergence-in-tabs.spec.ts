@@ -164,7 +164,7 @@ test('the stock CodeMirror binding syncs text and remote cursors', async ({ cont
   await expect.poll(textsIn(tabs)).toEqual(Array(2).fill('and the right: hello from the left'))
 })
 
-test('the stock Quill binding syncs text and formatting', async ({ context }) => {
+test('the stock Quill binding syncs text and formatting @full', async ({ context }) => {
   const tabs = [await openTab(context, 'quill'), await openTab(context, 'quill')] as const
   await synced(tabs)
   for (const tab of tabs) await tab.evaluate(() => void window.mountQuill())
@@ -177,7 +177,7 @@ test('the stock Quill binding syncs text and formatting', async ({ context }) =>
   await expect(tabs[1].locator('.ql-editor')).toHaveText('bold and plain')
 })
 
-test('the stock ProseMirror binding syncs paragraphs and remote cursors', async ({ context }) => {
+test('the stock ProseMirror binding syncs paragraphs and remote cursors @full', async ({ context }) => {
   const tabs = [await openTab(context, 'prosemirror'), await openTab(context, 'prosemirror')] as const
   await synced(tabs)
   const [left, right] = tabs.map(tab => tab.locator('.ProseMirror')) as [Locator, Locator]

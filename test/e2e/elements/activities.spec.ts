@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { fullUnless } from '../../support/tiers.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { embedCode } from '../embedding/embed-dialog.ts'
 import {
@@ -174,7 +175,7 @@ test('an element follows a link after the page’s router has rewritten it, and 
   expect([host.url(), guest.url()]).toEqual([`${deck}#/1`, `${deck}?protocol=ping&run-on=devices&room=team#/1`])
 })
 
-test('a live lab on someone else’s page rejoins its run after a reload', async ({ context }) => {
+test('a live lab on someone else’s page rejoins its run after a reload @full', async ({ context }) => {
   const [ann, bob] = [await openWindow(context), await openWindow(context)]
   for (const tab of [ann, bob]) {
     await tab.goto(`${site.origin}deck.html`)
@@ -206,17 +207,21 @@ test('every activity can be reached by keyboard, fits a phone, and passes axe', 
 })
 
 for (const tag of tags)
-  test(`<${tag}> fits a slide, a text column and a phone, and keeps its height @ci`, async ({ page }) => {
-    await page.goto(`${site.origin}${tag}.html`)
-    for (const width of [960, 680, 358]) {
-      await page.setViewportSize({ width: width + 16, height: 900 }) // The body has a margin.
-      await runExperiment(page, /^(?!Open a tab)/)
-      await expect(nextButtonOn(page)).toBeEnabled()
-      await expect(captionOn(page)).toHaveText(/\w/)
-      await expectToFit(page)
-      expect(await page.locator(tag).boundingBox()).toMatchObject({ width, height: width < 600 ? 800 : 540 })
-    }
-  })
+  test(
+    `<${tag}> fits a slide, a text column and a phone, and keeps its height`,
+    fullUnless(['swarm-gossip', 'swarm-proof-of-work'].includes(tag)),
+    async ({ page }) => {
+      await page.goto(`${site.origin}${tag}.html`)
+      for (const width of [960, 680, 358]) {
+        await page.setViewportSize({ width: width + 16, height: 900 }) // The body has a margin.
+        await runExperiment(page, /^(?!Open a tab)/)
+        await expect(nextButtonOn(page)).toBeEnabled()
+        await expect(captionOn(page)).toHaveText(/\w/)
+        await expectToFit(page)
+        expect(await page.locator(tag).boundingBox()).toMatchObject({ width, height: width < 600 ? 800 : 540 })
+      }
+    },
+  )
 
 test('the menu and the panels open and close by keyboard, and return the focus', async ({ page }) => {
   await page.goto(site.origin)

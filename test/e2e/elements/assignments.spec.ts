@@ -91,7 +91,7 @@ test('a student finds a counterexample, solves the assignment in TypeScript and 
   expect(await findAccessibilityViolations(page)).toEqual([])
 })
 
-test('Python loads from the site when it is chosen, and gives the same verdicts as in Node', async ({ page }) => {
+test('Python loads from the site when it is chosen, and gives the same verdicts as in Node @full', async ({ page }) => {
   const { requests, errors } = recordTraffic(page)
   const { promise: isReleased, resolve: release } = withResolver()
   await page.route('**/pyodide.asm.wasm', route => isReleased.then(() => route.continue()))
@@ -207,7 +207,7 @@ test('a counterexample shows the lost reply behind a double deposit, next to the
   await expect(debugPaneOf(page)).toContainText('You have edited the code since this run.')
 })
 
-test('the first failed stage comes into view, while the page and the focus stay put', async ({ page }) => {
+test('the first failed stage comes into view, while the page and the focus stay put @full', async ({ page }) => {
   await page.goto(urlIn('en'))
   await importFile(page, 'mine.ts', edited(referenceOf(assignment, 'ts'), 'this.save(', 'void ('))
   await button(page, 'Run tests').click()
@@ -238,7 +238,7 @@ test('no label covers the name of a partition in the Figure 8 counterexample @fu
     ).toEqual([])
 })
 
-test('each passing run can be opened, and shows the code that passed it', async ({ page }) => {
+test('each passing run can be opened, and shows the code that passed it @full', async ({ page }) => {
   const source = edited(referenceOf(assignment, 'ts'), 'this.save(', "console.log('saving', key)\nthis.save(")
   await page.goto(urlIn('en'))
   await importFile(page, 'mine.ts', source)

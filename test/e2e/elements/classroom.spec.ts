@@ -9,6 +9,7 @@ import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/engine/trace/json-lines.ts'
 import { fromBase64Url, toBase64Url } from '../../../src/network/base/encoding/base64url.ts'
 import { recordsFormat } from '../../../src/services/classroom/class-records.ts'
+import { fullUnless } from '../../support/tiers.ts'
 import {
   askClass,
   attendanceOn,
@@ -220,7 +221,7 @@ test('the audience follows the instructor to a second tab and back @full', async
   await expect(first.getByText('1 of 1 have predicted.')).toBeVisible()
 })
 
-test('a share link from a class opens its run for someone outside the class', async ({ context }) => {
+test('a share link from a class opens its run for someone outside the class @full', async ({ context }) => {
   const instructor = await open(context, '?protocol=ping')
   await teach(instructor)
   await next(instructor)
@@ -243,31 +244,33 @@ for (const { host, path, isFramed } of [
   { host: 'another page', path: 'host/classroom.html', isFramed: false },
   { host: 'a frame', path: 'host/classroom.html', isFramed: true },
 ])
-  test(`a reload keeps a student in the class that they joined after the linked one, in ${host}`, async ({
-    context,
-  }) => {
-    const [instructor, page] = [await openWindow(context), await openWindow(context)]
-    await instructor.goto(pages.origin + path)
-    const link = await startClass(instructor)
-    const platform = `${pages.origin}platform.html`
-    await page.route(platform, route =>
-      route.fulfill({ contentType: 'text/html', body: `<iframe src="${link}"></iframe>` }),
-    )
-    await page.goto(isFramed ? platform : link)
-    const student = isFramed ? page.frameLocator('iframe') : page
-    await expect(attendanceOn(instructor)).toHaveText('1 student')
-    await endClass(instructor)
-    await startClass(instructor)
-    const code = await codeOn(instructor).innerText()
-    await joinByCode(student, code)
-    await expect(attendanceOn(instructor)).toHaveText('1 student')
+  test(
+    `a reload keeps a student in the class that they joined after the linked one, in ${host}`,
+    fullUnless(isFramed),
+    async ({ context }) => {
+      const [instructor, page] = [await openWindow(context), await openWindow(context)]
+      await instructor.goto(pages.origin + path)
+      const link = await startClass(instructor)
+      const platform = `${pages.origin}platform.html`
+      await page.route(platform, route =>
+        route.fulfill({ contentType: 'text/html', body: `<iframe src="${link}"></iframe>` }),
+      )
+      await page.goto(isFramed ? platform : link)
+      const student = isFramed ? page.frameLocator('iframe') : page
+      await expect(attendanceOn(instructor)).toHaveText('1 student')
+      await endClass(instructor)
+      await startClass(instructor)
+      const code = await codeOn(instructor).innerText()
+      await joinByCode(student, code)
+      await expect(attendanceOn(instructor)).toHaveText('1 student')
 
-    await page.reload()
-    expect(await codeOn(student).innerText()).toBe(code)
-    await askClass(instructor, 'Still here?')
-    await expect(student.getByText('Still here?')).toBeVisible()
-    expect(page.url()).toBe(isFramed ? platform : link)
-  })
+      await page.reload()
+      expect(await codeOn(student).innerText()).toBe(code)
+      await askClass(instructor, 'Still here?')
+      await expect(student.getByText('Still here?')).toBeVisible()
+      expect(page.url()).toBe(isFramed ? platform : link)
+    },
+  )
 
 test('a reload stays where the user is after every other way of changing class', async ({ context }) => {
   const user = await openWindow(context)
@@ -473,7 +476,7 @@ test('a frame resumes only a class that was started under the same embedding ori
   }
 })
 
-test('an instructor who reloads after everyone has left can save predictions, and does not wait for a run', async ({
+test('an instructor who reloads after everyone has left can save predictions, and does not wait for a run @full', async ({
   context,
 }) => {
   const { instructor, student } = await meet(context, '?protocol=ping')
@@ -495,7 +498,7 @@ test('an instructor who reloads after everyone has left can save predictions, an
   await expect(instructor.locator('swarm-lab')).toHaveAttribute('protocol', 'raft')
 })
 
-test("an element that is detached and moved keeps the instructor's records, and joins only once", async ({
+test("an element that is detached and moved keeps the instructor's records, and joins only once @full", async ({
   context,
 }) => {
   const { instructor, student } = await meet(context)

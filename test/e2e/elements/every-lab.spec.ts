@@ -5,7 +5,7 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { labTitleOf } from '../../../src/lab/catalog.ts'
 import { labNames } from '../../../src/tooling/lab-names.ts'
-import { isInSample } from '../../support/tiers.ts'
+import { fullUnless } from '../../support/tiers.ts'
 import { openWindow } from '../open-window.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { followWalkthrough, labsWithWalkthrough } from './keyboard-walkthroughs.ts'
@@ -15,22 +15,29 @@ import { useSite } from './site-server.ts'
 /** Work can be sent only until the computation terminates, so it has to outlast a slow machine. */
 const optionsByLab: Readonly<Record<string, string>> = { termination: '{"taskMs":10000}' }
 
+/** Other CI tests run Kademlia and proof of work on real tabs. */
+const sample = ['byzantine-generals', 'crdt', 'raft']
+
 const often = { intervals: [100, 100, 200, 500], timeout: 60_000 }
 
 const site = useSite()
 test.use({ viewport: { width: 1280, height: 800 }, contextOptions: { reducedMotion: 'reduce' } })
 test.describe.configure({ mode: 'parallel', timeout: 300_000 })
 
-for (const lab of labNames().filter(isInSample))
-  test(`${lab} works on a laptop, by keyboard and on three tabs`, async ({ context, page }) => {
-    const errors: Error[] = []
-    context.on('weberror', error => errors.push(error.error()))
-    await test.step('opens at its setup, passes axe and fits the screen', () => checkFirstScreen(page, lab))
-    await test.step('reaches its main insight by keyboard', () => followWalkthrough(page, site.origin, lab))
-    await page.close()
-    await test.step('shows one tab’s main action in another', () => checkLiveAction(context, lab))
-    expect(errors).toEqual([])
-  })
+for (const lab of labNames())
+  test(
+    `${lab} works on a laptop, by keyboard and on three tabs`,
+    fullUnless(sample.includes(lab)),
+    async ({ context, page }) => {
+      const errors: Error[] = []
+      context.on('weberror', error => errors.push(error.error()))
+      await test.step('opens at its setup, passes axe and fits the screen', () => checkFirstScreen(page, lab))
+      await test.step('reaches its main insight by keyboard', () => followWalkthrough(page, site.origin, lab))
+      await page.close()
+      await test.step('shows one tab’s main action in another', () => checkLiveAction(context, lab))
+      expect(errors).toEqual([])
+    },
+  )
 
 test('every lab has a keyboard walkthrough', () => {
   expect(labsWithWalkthrough.toSorted()).toEqual(labNames().toSorted())

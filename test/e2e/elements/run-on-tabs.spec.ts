@@ -24,7 +24,7 @@ async function runOnTabs(page: Page, name: string, source: string): Promise<void
   await expect(notice).toBeHidden()
 }
 
-test('two tabs run one solution, follow a change of language, and show the line of an endless loop', async ({
+test('two tabs run one solution, follow a change of language, and show the line of an endless loop @full', async ({
   page,
   context,
 }) => {

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test'
 import { PNG } from 'pngjs'
 import { findFirefox, launchFirefox } from '../../support/find-firefox.ts'
+import { fullUnless } from '../../support/tiers.ts'
 import { openWindow } from '../open-window.ts'
 import { type Published, type Takeaways, visitAsAuthor } from './author.ts'
 import type { WidgetName } from './embed-dialog.ts'
@@ -88,6 +89,9 @@ export function runChecklist(host: Host): void {
       expect(errors, 'uncaught errors').toEqual([])
     },
   })
+  // Firefox takes long to start for each test, and a payment takes long to be confirmed.
+  const isChromium = host.browser === undefined
+  const ciActivities = isChromium ? ['gossip', 'dht', 'document', 'proof-of-work', 'vote'] : ['document']
   test.use({ viewport })
   test.beforeAll(async ({ browser }) => {
     test.setTimeout(15 * 60_000) // A tool may have to be installed first.
@@ -126,16 +130,20 @@ export function runChecklist(host: Host): void {
   }
 
   for (const [name, perform] of Object.entries(mainActions))
-    test(`${name} fits, and its main action works without driving the host`, async ({ tabs }) => {
-      const { page, element } = await open(tabs, name as WidgetName)
-      await expectPeers(element, 4)
-      const url = page.url()
-      await perform(element.locator('[part=card]'), page)
-      expect(page.url()).toBe(url)
-      await expectToFit(element)
-    })
+    test(
+      `${name} fits, and its main action works without driving the host`,
+      fullUnless(ciActivities.includes(name)),
+      async ({ tabs }) => {
+        const { page, element } = await open(tabs, name as WidgetName)
+        await expectPeers(element, 4)
+        const url = page.url()
+        await perform(element.locator('[part=card]'), page)
+        expect(page.url()).toBe(url)
+        await expectToFit(element)
+      },
+    )
 
-  test('a lab fits, steps, and opens a menu next to its node', async ({ tabs }) => {
+  test('a lab fits, steps, and opens a menu next to its node', fullUnless(isChromium), async ({ tabs }) => {
     const { element } = await open(tabs, 'raft')
     const caption = element.locator('.sentences > p').first()
     await expect(element.getByText('Try it')).toBeVisible()
@@ -172,7 +180,7 @@ export function runChecklist(host: Host): void {
     expect(await replies.evaluate(({ count }) => count)).toBeGreaterThan(0)
   })
 
-  test('text is readable with each theme of the page and of the system', async ({ tabs }) => {
+  test('text is readable with each theme of the page and of the system', fullUnless(isChromium), async ({ tabs }) => {
     const texts = { mining: 'h3', gossip: 'h2', raft: '.sentences > p >> nth=0' } as const
     for (const [widget, text] of Object.entries(texts)) {
       const { page, element } = await open(tabs, widget as WidgetName)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { expect, type Page } from '@playwright/test'
+import { fullUnless } from '../../support/tiers.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { expectAccessible } from '../elements/accessibility-checks.ts'
 import { activityOn, cardOn, expectPeers, inviteDevice } from '../journeys/swarm.ts'
@@ -233,7 +234,7 @@ test.describe('on a page', () => {
     'proof-of-stake': '100 staked',
     vote: 'Tabs',
   }))
-    test(`a second copy of ${kind} waits, and can take over`, async ({ page }) => {
+    test(`a second copy of ${kind} waits, and can take over`, fullUnless(kind === 'gossip'), async ({ page }) => {
       await openPage(page, script, `<swarm-${kind}></swarm-${kind}>`.repeat(2))
       const [first, second] = await page.locator(`swarm-${kind}`).all()
       await expect(first!.locator('[part=card]')).toContainText(readyText)

@@ -106,7 +106,9 @@ test.describe('a deck', () => {
     await expect(miningPeer).toHaveCount(1)
   })
 
-  test('closes an invitation when its slide is hidden, and keeps a wheel that scrolls a panel', async ({ page }) => {
+  test('closes an invitation when its slide is hidden, and keeps a wheel that scrolls a panel @full', async ({
+    page,
+  }) => {
     await page.goto(`${deck.url}#/1`)
     await page.evaluate('Reveal.configure({ mouseWheel: true })')
     await inviteDevice(page)
@@ -119,7 +121,7 @@ test.describe('a deck', () => {
     expect(await page.evaluate('Reveal.getIndices().h')).toBe(2)
   })
 
-  test('moves only one peer to a frame that shows the same deck, as the speaker view does', async ({ page }) => {
+  test('moves only one peer to a frame that shows the same deck, as the speaker view does @full', async ({ page }) => {
     await page.goto(`${deck.url}#/1`)
     await expectPeers(page, 4)
     await page.evaluate(() =>
@@ -170,7 +172,7 @@ test.describe('a deck', () => {
     }
   })
 
-  test('keeps a dragged card under the pointer on a scaled slide', async ({ page }) => {
+  test('keeps a dragged card under the pointer on a scaled slide @full', async ({ page }) => {
     await page.goto(`${deck.url}#/3`)
     const board = page.locator('swarm-board')
     await board.getByRole('button', { name: 'Add a card' }).first().click()

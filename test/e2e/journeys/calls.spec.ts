@@ -104,7 +104,7 @@ test('a page on plain HTTP explains why it cannot call', async ({ newTab, homeUr
   await expect(page.getByRole('alert')).toContainText('Browsers allow calls only on HTTPS pages and on localhost.')
 })
 
-test('old invitations lead to the same room on a static host', async ({ newTab }) => {
+test('old invitations lead to the same room on a static host @full', async ({ newTab }) => {
   test.slow()
   const site = await serveSite()
   try {

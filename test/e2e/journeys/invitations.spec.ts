@@ -6,6 +6,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import WebSocket from 'ws'
 import { joinRoom } from '../../../src/services/join-room.ts'
 import { PeerProcess } from '../../support/peer-process.ts'
+import { fullUnless } from '../../support/tiers.ts'
 import { enterName, participantsOn, runOn } from '../elements/lab-sections.ts'
 import { startClass } from '../lesson/class-steps.ts'
 import { openWindow } from '../open-window.ts'
@@ -81,7 +82,7 @@ test('an invited device joins both chains without restarting them', async ({ new
   for (const page of [host, guest]) await expect(balanceOn(page)).toHaveText('50 coins')
 })
 
-test('a live lab keeps its run when it goes from tabs to devices', async ({ newTab, newDevice }) => {
+test('a live lab keeps its run when it goes from tabs to devices @full', async ({ newTab, newDevice }) => {
   const shownRunOn = (page: Page) =>
     page.locator('swarm-lab').evaluateHandle((lab: any) => ({ lab, session: lab.session }))
   const [ann, bob] = [await openLab(newTab, 'raft'), await openLab(newTab, 'raft')]
@@ -175,20 +176,24 @@ const linkOf: Record<string, (visit: Visit) => Promise<string>> = {
 }
 
 for (const [element, createLink] of Object.entries(linkOf))
-  test(`joinRoom and tabswarm peer accept the link of ${element}`, async ({ newDevice }, testInfo) => {
-    test.slow()
-    const link = await createLink(newDevice)
-    const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
-    try {
-      await expect.poll(() => room.peers.size).toBeGreaterThan(0)
-    } finally {
-      await room.leave()
-    }
-    const peer = new PeerProcess([link, '--data', testInfo.outputPath('peer')])
-    try {
-      await peer.waitFor(/ joined \(/)
-    } finally {
-      await peer.stop('SIGKILL')
-    }
-    expect(link.length, 'fits a QR code of version 9').toBeLessThanOrEqual(230)
-  })
+  test(
+    `joinRoom and tabswarm peer accept the link of ${element}`,
+    fullUnless(element === '<swarm-invite>'),
+    async ({ newDevice }, testInfo) => {
+      test.slow()
+      const link = await createLink(newDevice)
+      const room = await joinRoom({ link, storage: 'memory', openWebSocket: url => new WebSocket(url) })
+      try {
+        await expect.poll(() => room.peers.size).toBeGreaterThan(0)
+      } finally {
+        await room.leave()
+      }
+      const peer = new PeerProcess([link, '--data', testInfo.outputPath('peer')])
+      try {
+        await peer.waitFor(/ joined \(/)
+      } finally {
+        await peer.stop('SIGKILL')
+      }
+      expect(link.length, 'fits a QR code of version 9').toBeLessThanOrEqual(230)
+    },
+  )

@@ -144,7 +144,7 @@ test('read a chapter of the course, answer a question, and find the progress sav
   await expect(page.getByRole('link', { name: 'Empezar el curso' })).toBeVisible()
 })
 
-test('read a chapter and pass a stage, and continue from the progress on the cards @ci', async ({ newTab }) => {
+test('read a chapter and pass a stage, and continue from the progress on the cards @full', async ({ newTab }) => {
   test.slow()
   const page = await newTab('Course')
   const link = (name: string) => page.getByRole('main').getByRole('link', { name, exact: true })

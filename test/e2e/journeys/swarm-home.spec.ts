@@ -44,7 +44,7 @@ test('each new tab takes a stand-in, and closing the first tab loses only its ow
   await expect(cardOn(reopened)).toContainText('Started here.')
 })
 
-test('the tour opens a tab and closes it again @ci', async ({ newTab }) => {
+test('the tour opens a tab and closes it again @full', async ({ newTab }) => {
   const first = await newTab()
   for (const label of ['Take Fox offline', 'Spread another rumor', 'Reconnect Fox']) await runExperiment(first, label)
   const opening = first.context().waitForEvent('page')
@@ -124,7 +124,7 @@ test('the swarm stays private until the visitor invites a device @ci', async ({ 
   await expectFullMesh(guest, 1)
 })
 
-test('a phone’s coins vanish when its partition from three tabs heals @ci', async ({ newTab, browser }) => {
+test('a phone’s coins vanish when its partition from three tabs heals @full', async ({ newTab, browser }) => {
   test.slow()
   const laptop = await newTab()
   const device = await browser.newContext(phoneOptions)

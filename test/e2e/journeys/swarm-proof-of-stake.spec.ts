@@ -81,7 +81,7 @@ test('a validator keeps its stake when its tab reloads, and the others carry on 
   await expect(slashingOn(first)).toHaveCount(0)
 })
 
-test('a visitor who is already a validator stakes as a new peer, which then cheats', async ({ newTab }) => {
+test('a visitor who is already a validator stakes as a new peer, which then cheats @full', async ({ newTab }) => {
   test.slow()
   const page = await newTab()
   await openActivity(page, 'Proof of stake')

@@ -85,7 +85,7 @@ test('the suggested experiments fork the chain, and a reorganization unconfirms 
   await expectExperiment(first, 'Partition it again')
 })
 
-test('the chain outlasts a reload, an offline miner and the tab that started it', async ({ newTab }) => {
+test('the chain outlasts a reload, an offline miner and the tab that started it @full', async ({ newTab }) => {
   const first = await openChain(newTab, 4)
   const second = await openChain(newTab, 4)
   await expect(drawn(first, 'Fox, Tab 2, height 0')).toBeVisible()

@@ -109,7 +109,7 @@ test('follow the experiments with one peer in each of four tabs, and then vote b
   await expect(resultsOn(first)).toHaveText(Array(4).fill('✓ Spaces 3–1'))
 })
 
-test('a reload keeps the picture of a vote, and the name of a voter that has left', async ({ newTab }) => {
+test('a reload keeps the picture of a vote, and the name of a voter that has left @full', async ({ newTab }) => {
   const first = await newTab()
   await openActivity(first, 'Byzantine vote')
   await expect(activityOn(first)).toContainText('n = 4')

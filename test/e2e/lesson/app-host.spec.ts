@@ -41,7 +41,7 @@ test('teaches through a buffering proxy that refuses WebSockets and rewrites Hos
   expectOnlyPolling(lesson)
 })
 
-test('keeps a class together when the relay restarts with a wiped disk', async ({ browser }) => {
+test('keeps a class together when the relay restarts with a wiped disk @full', async ({ browser }) => {
   const port = await freePort()
   await playAcrossRestarts(venueAt(port, browser), hostRelay(port))
 })

@@ -86,7 +86,7 @@ test('TypeScript and Python solutions share a Raft cluster, and an exception cra
   expect(devices.errors).toEqual([])
 })
 
-test('a latecomer gets a node when the run restarts, and the step’s partition applies to the new run', async ({
+test('a latecomer gets a node when the run restarts, and the step’s partition applies to the new run @full', async ({
   browser,
 }) => {
   const { instructor, students, errors, join } = await teachTo(browser, `${classroomUrl()}?lesson=own-raft`, [

@@ -90,7 +90,7 @@ test('the projector window follows a clicker and a reload, and shows neither not
   expect(errors).toEqual([])
 })
 
-test('a student’s prediction does not carry over to another class with the same lesson', async ({ browser }) => {
+test('a student’s prediction does not carry over to another class with the same lesson @full', async ({ browser }) => {
   const url = `${classroomUrl()}?lesson=kademlia`
   const [first, second] = [await teachTo(browser, url, ['Ann']), await teachTo(browser, url, [])]
   const [ann, link] = [first.students[0]!.page, await classLinkOn(second.instructor)]

@@ -105,7 +105,7 @@ test('where UDP is dropped, the relay tunnels megabytes, and the room reports it
   await closeAll([left, right])
 })
 
-test('when one of two relays fails, the other takes over its tunnels, and new members are found through it', async () => {
+test('when one of two relays fails, the other takes over its tunnels, and new members are found through it @full', async () => {
   test.setTimeout(90_000)
   const second = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder: builtTestPagesFolder() })
   const relays = [relay, second].map(({ port }) => `ws://127.0.0.1:${port}/relay`)

@@ -199,7 +199,7 @@ test('on plain http, without secure-context APIs, tabs connect, keep their ids a
   await expectPeers(left, [again], 'direct')
 })
 
-test('many joins and leaves do not leak connections, listeners or memory', async ({ context }) => {
+test('many joins and leaves do not leak connections, listeners or memory @full', async ({ context }) => {
   // The page leaves as soon as it is connected with one of them, and so closes a connection that is still being set up.
   const [left, right] = [
     await openRoomTab(context, url, { room: 'leak' }),

@@ -22,7 +22,7 @@ async function restartBrowser(name: string): Promise<Page> {
   return browsers.get(name)!.pages()[0]!
 }
 
-test('three devices edit offline, restart their browsers and merge', async () => {
+test('three devices edit offline, restart their browsers and merge @full', async () => {
   test.setTimeout(240_000)
   const options = {
     host: '127.0.0.1',

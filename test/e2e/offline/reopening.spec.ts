@@ -65,7 +65,7 @@ test('Notes saves the code and the catalogs that it has not loaded yet', async (
   expect(missing).toEqual([])
 })
 
-test('a lab reopens with another scenario, and its panels work', async ({ page, site }) => {
+test('a lab reopens with another scenario, and its panels work @full', async ({ page, site }) => {
   await openAndSave(page, `${site.origin}demo/lab.html?protocol=raft`)
   expect(await cachedScripts(page)).not.toContain('join-room')
   await site.stop(page)
@@ -80,7 +80,7 @@ test('a lab reopens with another scenario, and its panels work', async ({ page, 
   expect(missing).toEqual([])
 })
 
-test('a chapter reopens with the labs that the reader had not scrolled to', async ({ page, site }) => {
+test('a chapter reopens with the labs that the reader had not scrolled to @full', async ({ page, site }) => {
   await openAndSave(page, `${site.origin}demo/course/pt/consistency.html`)
   await expect(page.locator('swarm-lab').last().locator('.player')).toHaveCount(0)
   await site.stop(page)

@@ -130,7 +130,7 @@ async function startHotApp(files: Readonly<Record<string, string>>) {
 
 const importsRoom = `import './room.ts'\nimport.meta.hot.accept()`
 
-test('without cleanup, a hot update leaves a ghost peer', async () => {
+test('without cleanup, a hot update leaves a ghost peer', { tags: ['full'] }, async () => {
   const room = (name: string) =>
     `import { joinRoom } from 'tabswarm'\nawait joinRoom({ room: 'chat', name: '${name}' })`
   const { project, observer } = await startHotApp({ 'main.js': importsRoom, 'room.ts': room('v1') })
@@ -157,7 +157,9 @@ test("the guide's modules leave no ghost peer and no old listener, and keep the 
   expect(await app.evaluate('window.isSamePage')).toBe(true)
 })
 
-test("the guide's React hook leaves no ghost peer in StrictMode or after a hot update", async () => {
+test("the guide's React hook leaves no ghost peer in StrictMode or after a hot update", {
+  tags: ['full'],
+}, async () => {
   const main = `
     import { createElement, StrictMode } from 'react'
     import { createRoot } from 'react-dom/client'
