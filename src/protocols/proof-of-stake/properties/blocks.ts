@@ -157,7 +157,9 @@ export const blockProperties = [
       for (const { block, state, parentState } of newBlocks(memory, step)) {
         const counts = new Map([...parentState.accounts].map(([owner, { sequenceNumber }]) => [owner, sequenceNumber]))
         for (const { from, sequenceNumber } of block.transactions) {
-          if (sequenceNumber !== counts.get(from)) return msg('a transaction from {from} was applied twice', { from })
+          // An earlier transaction in this block may have opened the account.
+          if (sequenceNumber !== (counts.get(from) ?? 0))
+            return msg('a transaction from {from} was applied twice', { from })
           counts.set(from, sequenceNumber + 1)
         }
         for (const { from } of block.transactions)
