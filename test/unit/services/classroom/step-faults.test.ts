@@ -86,7 +86,7 @@ it('waits for the first election, even if the next step continues the partition'
 })
 
 it('does not mistake a leader that has just crashed for the current one', async () => {
-  const hall = await openClass(6)
+  const hall = await openClass(5) // A full group has no bots, so its leader is a student's own node.
   await hall.delivered(hall.player.goTo(steps.crash))
   await until(() =>
     hall.students.some(({ labs }) => labs?.run?.ownNode?.status === 'down' && labs.run.ownNode.sent > 0),
