@@ -8,7 +8,10 @@ import { joinRoom } from '../../../src/network/app/join/join-room.ts'
 import { keyPairFromSeed, newSeed } from '../../../src/network/base/identity/ed25519-key-pair.ts'
 import { duplicateIdentityErrors } from '../../../src/network/discovery/relay-protocol.ts'
 import type { Relay } from '../../../src/server/server.ts'
+import { muteBroadcastChannels } from '../network/mute-broadcast-channel.ts'
 import { joinRelay, startTestRelay } from './relay-client.ts'
+
+muteBroadcastChannels() // The peers stand for separate machines, so a copy must have no way around the relay.
 
 const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 30_000, interval: 10 })
 const options = { timeout: 90_000 }
