@@ -18,6 +18,7 @@ const networkTests = [
   'test/unit/services/*.test.ts',
   'test/unit/services/!(classroom|live-lab)/**/*.test.ts',
   'test/unit/services/classroom/{class-activities,large-class,lecture-hall,lesson-player}.test.ts',
+  'test/unit/demo/notes.test.ts', // Its module mock has no effect in a worker that has already loaded the real module.
 ]
 const securityTests = 'test/security/**/*.test.ts'
 
