@@ -1,4 +1,5 @@
-// Writes the HTML and the URLs that embed an element in another page.
+// Writes the HTML and the URLs that embed an element in another page. The HTML is also valid MDX: every tag is closed, and
+// none has a `style` attribute, which React rejects unless it is an object.
 
 import { relayMetaName } from '../../network/discovery/site.ts'
 import { shareLinkPrefix } from '../../services/page/page-link.ts'
@@ -22,21 +23,43 @@ export interface Appearance {
 export const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
 
+const characterReference = (character: string): string => `&#${character.charCodeAt(0)};`
+
+/** JSON stays readable in single quotes. A blank line would end a block of HTML in Markdown, and `{{` or `{%` starts a template tag in Jekyll. */
+function quote(value: string): string {
+  const escaped = escapeHtml(value).replace(/\n|\{(?=[{%])/g, characterReference)
+  return value.includes('"') && !value.includes("'") ? `'${escaped.replaceAll('&quot;', '"')}'` : `"${escaped}"`
+}
+
 const attributesCode = (attributes: Readonly<Record<string, string>>): string =>
   Object.entries(attributes)
-    .map(([name, value]) => (value === '' ? ` ${name}` : ` ${name}="${escapeHtml(value)}"`))
+    .map(([name, value]) => (value === '' ? ` ${name}` : ` ${name}=${quote(value)}`))
     .join('')
 
 export const tagCode = ({ tag, attributes }: Widget, { theme, language }: Appearance): string =>
   `<${tag}${attributesCode({ ...attributes, ...(theme && { theme }), lang: language })}></${tag}>`
 
 export const relayCode = (relay: string): string =>
-  relay === '' ? '' : `<meta${attributesCode({ name: relayMetaName, content: relay })}>\n`
+  relay === '' ? '' : `<meta${attributesCode({ name: relayMetaName, content: relay })} />\n`
+
+/** What an author pastes a script tag into. */
+export type Destination = 'page' | 'site' | 'notebook'
+
+/** Where the downloaded folder is served. A generated page can be at any depth, and JupyterLab serves files apart from its own pages. */
+export const selfHostedRoots: Readonly<Record<Destination, string>> = {
+  page: './tabswarm/',
+  site: '/tabswarm/',
+  notebook: '/files/tabswarm/',
+}
 
 /** `root` is the folder of `elements.js`, with a trailing slash. */
-export const loaderCode = (root: string): string =>
-  `<link${attributesCode({ rel: 'stylesheet', href: `${root}elements.css` })}>
-<script${attributesCode({ type: 'module', src: `${root}elements.js` })}></script>\n`
+export function loaderCode(root: string, relay: string, destination: Destination): string {
+  // JupyterLab removes scripts from Markdown cells. React runs a script on a page that it navigates to only if it is async.
+  const cellMagic = destination === 'notebook' ? '%%html\n' : ''
+  const script = { type: 'module', ...(destination === 'site' && { async: '' }), src: `${root}elements.js` }
+  return `${cellMagic}${relayCode(relay)}<link${attributesCode({ rel: 'stylesheet', href: `${root}elements.css` })} />
+<script${attributesCode(script)}></script>\n`
+}
 
 /** A saved run and a room's name go in the fragment, which the browser never sends to a server. */
 export function frameUrl(root: URL, { tag, attributes }: Widget, { theme, language }: Appearance): URL {
@@ -54,12 +77,10 @@ const framePermissions = {
   sandbox: 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox',
 }
 
-/** An activity has one of two heights, depending on its width. The other frames post theirs to platforms that listen. */
+/** The frame posts its real height to platforms that listen. */
 export function iframeCode(url: URL, { tag, title, attributes }: Widget): string {
-  const isActivity = 'peers' in attributes
-  const style = isActivity ? 'border: 0; min-height: clamp(0px, (640px - 100vw) * 999, 800px)' : 'border: 0'
-  const height = isActivity ? '540' : tag === 'swarm-lab' ? '900' : '720'
-  return `<iframe${attributesCode({ src: url.href, title, width: '100%', height, style, ...framePermissions })}></iframe>`
+  const height = 'peers' in attributes ? '540' : tag === 'swarm-lab' ? '900' : '720'
+  return `<iframe${attributesCode({ src: url.href, title, width: '100%', height, frameBorder: '0', ...framePermissions })}></iframe>`
 }
 
 /** Whether the host is this computer or on a private network, so that readers elsewhere cannot reach it. */

@@ -14,11 +14,12 @@ import { elementsUrl, siteUrl } from '../shared/site-url.ts'
 import type { PackOptions } from './pack.ts'
 import {
   type Appearance,
+  type Destination,
   frameUrl,
   iframeCode,
   isPrivateAddress,
   loaderCode,
-  relayCode,
+  selfHostedRoots,
   tagCode,
   type Widget,
 } from './snippets.ts'
@@ -33,6 +34,20 @@ const tabTitles = {
 }
 type Tab = keyof typeof tabTitles
 
+const destinationTitles = {
+  page: msg('An HTML page'),
+  site: msg('Docusaurus or another site generator'),
+  notebook: msg('A JupyterLab notebook'),
+}
+
+const folderAdvice = {
+  page: msg('Unzip this next to your page. It contains all the activities, labs and calculators.'),
+  site: msg(
+    'Unzip this among your site’s static files. If the site is not at the root of its domain, put its base path in front of both paths below.',
+  ),
+  notebook: msg('Unzip this in the top folder of JupyterLab’s file browser.'),
+}
+
 const peersMax = 12
 
 interface Choices {
@@ -41,6 +56,7 @@ interface Choices {
   readonly language?: string
   readonly peers?: string
   readonly relay?: string
+  readonly destination?: Destination
   readonly isSelfHosted?: boolean
 }
 
@@ -60,6 +76,8 @@ const embedStyles = css`
   .row, .row label { display: flex; align-items: center; gap: var(--space-2); }
   .row { flex-wrap: wrap; column-gap: var(--space-3); }
   select, input:not([type='checkbox']), textarea { min-block-size: 2.25rem; padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); }
+  .row label { max-inline-size: 100%; }
+  select { min-inline-size: 0; }
   input { accent-color: var(--ink); }
   textarea { padding-block: var(--space-2); background: var(--raised); font: var(--small) / 1.5 var(--mono); word-break: break-all; field-sizing: content; max-block-size: 10rem; resize: none; }
   .field { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-1); }
@@ -186,18 +204,25 @@ export class SwarmEmbed extends LitElement {
   #renderSettings(t: Translator): TemplateResult {
     const { theme, language } = this.#appearance
     const { peers } = this.#configured.attributes
-    const select = (name: keyof Choices, label: string, current: string, options: Readonly<Record<string, string>>) =>
-      html`<label>${label} <select @change=${({ target }: Event) => this.#choose({ [name]: (target as HTMLSelectElement).value })}>
-        ${Object.entries(options).map(([value, text]) => html`<option value=${value} .selected=${value === current}>${text}</option>`)}
-      </select></label>`
     // A frame or a file cannot see the page around it.
     const automatic = ['file', 'iframe'].includes(this.#tab) ? t('Match the reader’s system') : t('Match the page')
     const counts = Object.fromEntries(Array.from({ length: peersMax }, (_, index) => [index + 1, `${index + 1}`]))
     return html`<div class="row">
-      ${select('theme', t('Theme'), theme, { '': automatic, light: t('Light'), dark: t('Dark') })}
-      ${select('language', t('Language'), language, languageNames)}
-      ${peers === undefined ? nothing : select('peers', t('Peers'), peers, counts)}
+      ${this.#renderSelect('theme', t('Theme'), theme, { '': automatic, light: t('Light'), dark: t('Dark') })}
+      ${this.#renderSelect('language', t('Language'), language, languageNames)}
+      ${peers === undefined ? nothing : this.#renderSelect('peers', t('Peers'), peers, counts)}
     </div>`
+  }
+
+  #renderSelect(
+    name: keyof Choices,
+    label: string,
+    current: string,
+    options: Readonly<Record<string, string>>,
+  ): TemplateResult {
+    return html`<label>${label} <select @change=${({ target }: Event) => this.#choose({ [name]: (target as HTMLSelectElement).value })}>
+      ${Object.entries(options).map(([value, text]) => html`<option value=${value} .selected=${value === current}>${text}</option>`)}
+    </select></label>`
   }
 
   #renderTab(t: Translator): TemplateResult {
@@ -219,15 +244,24 @@ export class SwarmEmbed extends LitElement {
         ${this.#renderCode(iframeCode(frameUrl(root, widget, this.#appearance), widget), t)}`
 
     const { isSelfHosted = false } = this.choices
-    const loader = relayCode(this.#relay) + loaderCode(isSelfHosted ? './tabswarm/' : root.href)
+    const destination = (tab === 'page' && this.choices.destination) || 'page'
+    const destinations = Object.fromEntries(Object.entries(destinationTitles).map(([name, title]) => [name, t(title)]))
+    const loader = loaderCode(isSelfHosted ? selfHostedRoots[destination] : root.href, this.#relay, destination)
+    const advice =
+      tab === 'slides'
+        ? t('Paste this among the slides of a reveal.js deck. For other tools, see the guide.')
+        : destination === 'notebook'
+          ? t('Paste this into a code cell, and run it.')
+          : t('Paste this into your page. The lines above the element are needed only once per page.')
     const saveFolder = () => this.#save('tabswarm.zip', root, ({ packFolder }, options) => packFolder(options))
-    return html`<p>${tab === 'page' ? t('Paste this into your page. The lines above the element are needed only once per page.') : t('Paste this among the slides of a reveal.js deck. For other tools, see the guide.')}</p>
+    return html`<p>${advice}</p>
       ${sharing}
-      <div class="row"><label><input type="checkbox" .checked=${isSelfHosted} @change=${() => this.#choose({ isSelfHosted: !isSelfHosted })}>
+      <div class="row">${tab === 'page' ? this.#renderSelect('destination', t('Paste into'), destination, destinations) : nothing}
+        <label><input type="checkbox" .checked=${isSelfHosted} @change=${() => this.#choose({ isSelfHosted: !isSelfHosted })}>
         ${t('Host the elements on my own site')}</label></div>
       ${
         isSelfHosted
-          ? html`<p>${t('Unzip this next to your page. It contains all the activities, labs and calculators.')}</p>
+          ? html`<p>${t(folderAdvice[destination])}</p>
             ${this.#renderDownload('tabswarm.zip', saveFolder, t)}`
           : renderWarning(root, t)
       }

@@ -1,7 +1,14 @@
 // Embed code escapes its values, keeps secrets out of query strings, and recognizes addresses that readers cannot reach.
 
 import { expect, test } from 'vitest'
-import { frameUrl, isPrivateAddress, tagCode } from '../../../../src/elements/embed/snippets.ts'
+import {
+  frameUrl,
+  iframeCode,
+  isPrivateAddress,
+  loaderCode,
+  selfHostedRoots,
+  tagCode,
+} from '../../../../src/elements/embed/snippets.ts'
 
 test.each([
   'localhost:8080',
@@ -25,7 +32,7 @@ test.each(['school.example', 'localhost.example', '10.example', '172.15.0.1', '1
 test('a tag escapes its attributes', () => {
   const widget = { tag: 'swarm-vote', title: 'Vote', attributes: { question: '"A" <b> & B?', 'no-invite': '' } }
   expect(tagCode(widget, { theme: 'dark', language: 'es' })).toBe(
-    '<swarm-vote question="&quot;A&quot; &lt;b> &amp; B?" no-invite theme="dark" lang="es"></swarm-vote>',
+    '<swarm-vote question=\'"A" &lt;b> &amp; B?\' no-invite theme="dark" lang="es"></swarm-vote>',
   )
 })
 
@@ -33,5 +40,26 @@ test('a frame’s URL has the room in its fragment', () => {
   const widget = { tag: 'swarm-editor', title: 'Notes', attributes: { document: 'a&b', room: 'secret' } }
   expect(frameUrl(new URL('https://school.example/t/'), widget, { theme: '', language: 'en' }).href).toBe(
     'https://school.example/t/demo/embed.html?element=editor&document=a%26b&lang=en#room=secret',
+  )
+})
+
+test('a value with both kinds of quotes, a blank line or a template tag stays one attribute', () => {
+  const widget = { tag: 'swarm-dht', title: 'DHT', attributes: { entries: `{"it's":\n\n"{{x}} {%"}` } }
+  expect(tagCode(widget, { theme: '', language: 'en' })).toContain(
+    `entries="{&quot;it's&quot;:&#10;&#10;&quot;&#123;{x}} &#123;%&quot;}"`,
+  )
+})
+
+test('snippets close every tag and have no style attribute, as MDX requires', () => {
+  const widget = { tag: 'swarm-dht', title: 'DHT', attributes: {} }
+  const code =
+    loaderCode('/t/', 'wss://school.example/', 'site') + iframeCode(new URL('https://school.example/'), widget)
+  expect(code.match(/<(meta|link) [^>]* \/>/g)).toHaveLength(2)
+  expect(code).not.toContain('style=')
+})
+
+test('a notebook’s snippet is a cell that loads from JupyterLab’s files', () => {
+  expect(loaderCode(selfHostedRoots.notebook, '', 'notebook')).toMatch(
+    /^%%html\n.*src="\/files\/tabswarm\/elements\.js"/s,
   )
 })
