@@ -25,9 +25,34 @@ function observeDocument(): void {
       if (isElementName(element.localName)) void loadElement(element.localName)
       else setTimeout(() => void reportIfUnknown(element), unknownAfterMs)
     }
+    for (const button of document.querySelectorAll<HTMLButtonElement>(commandButtons)) {
+      if (discovered.has(button) || !targetOf(button)?.localName.startsWith('swarm-')) continue
+      discovered.add(button)
+      void loadCommands().then(({ prepareButton }) => prepareButton(button, targetOf(button)))
+    }
   }
   new MutationObserver(discover).observe(document, { childList: true, subtree: true })
   discover()
+}
+
+const commandButtons = 'button[commandfor][command^="--"]'
+const loadCommands = () => import('./shared/commands.ts')
+
+const targetOf = (button: HTMLButtonElement): Element | null =>
+  Reflect.get(button, 'commandForElement') ??
+  (button.getRootNode() as Partial<Document>).getElementById?.(button.getAttribute('commandfor') ?? '') ??
+  null
+
+/** The browser's own `command` event is of no use: some browsers lack it, and an element that is still loading would miss it. */
+function followCommandButton(event: Event): void {
+  const button = event.composedPath().find(target => target instanceof HTMLButtonElement)
+  if (!button?.matches(commandButtons)) return
+  const target = targetOf(button)
+  if (target !== null && !isElementName(target.localName)) return
+  if (event.defaultPrevented || (button.form !== null && button.type !== 'button' && button.hasAttribute('type')))
+    return
+  if (button.form !== null) event.preventDefault() // A browser without invoker commands would submit the form.
+  void loadCommands().then(({ pressButton }) => pressButton(button, target))
 }
 
 async function reportIfUnknown(element: HTMLElement): Promise<void> {
@@ -48,5 +73,6 @@ if (typeof document !== 'undefined') {
   reservedSpace.replaceSync(reservedSpaceCss)
   document.adoptedStyleSheets.push(reservedSpace)
   observeDocument()
+  document.addEventListener('click', followCommandButton)
   showLinkedSlide()
 }

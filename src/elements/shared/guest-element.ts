@@ -1,9 +1,8 @@
 // Makes an element a good guest on any page: it takes the page's theme, ignores the page's root font size, keeps the keys
 // and gestures that it handles to itself, copes with a sandbox, and reports invalid attributes. `loadElement` applies this to every element.
 
-import type { CSSResult, CSSResultGroup, LitElement } from 'lit'
+import type { CSSResult, CSSResultGroup, LitElement, PropertyDeclaration } from 'lit'
 import { styleSheetOf } from '../../diagrams/style-sheet.ts'
-import type { InvalidAttribute } from './author-errors.ts'
 import { themeToImpose } from './page-theme.ts'
 import { ancestorsOf, isHidden, slideSelector, watchSurroundings } from './surroundings.ts'
 
@@ -18,6 +17,21 @@ const allowedValues: Readonly<Record<string, readonly string[]>> = {
   view: ['write', 'split', 'read'],
 }
 
+/** A boolean attribute is on whenever it is present, which an author who writes `compact="false"` does not expect. */
+function isAllowed(element: LitElement, name: string, value: string): boolean {
+  if (value === '') return true
+  if (name in allowedValues) return allowedValues[name]!.includes(value)
+  const isBoolean = ([property, { type, attribute }]: [PropertyKey, PropertyDeclaration]) =>
+    type === Boolean && (attribute ?? String(property).toLowerCase()) === name
+  return (
+    !/^(false|no|off|0)$/.test(value) ||
+    ![...(element.constructor as typeof LitElement).elementProperties].some(isBoolean)
+  )
+}
+
+const isGlobalAttribute = (name: string): boolean =>
+  /^(data-|aria-|item|on[a-z]{4}|(class|tabindex|exportparts|is)$)/.test(name) || name in HTMLElement.prototype
+
 const connectedGuests = new Set<LitElement>()
 const isGuest = (target: EventTarget | null): boolean => connectedGuests.has(target as LitElement)
 
@@ -26,7 +40,7 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
     readonly #states = this.attachInternals().states
     #connection: AbortController | null = null
     #ink: string | null = null
-    #invalid: InvalidAttribute | null = null
+    #suspectsKey = '[]'
 
     protected static override finalizeStyles(styles?: CSSResultGroup): CSSStyleSheet[] {
       // biome-ignore lint/complexity/noThisInStatic: the base class is a parameter, and this method is protected.
@@ -78,13 +92,15 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
     }
 
     #checkAttributes(): void {
-      const invalid =
-        Object.entries(allowedValues)
-          .map(([name, allowed]) => ({ name, allowed, value: this.getAttribute(name) ?? '' }))
-          .find(({ value, allowed }) => value !== '' && !allowed.includes(value)) ?? null
-      if (JSON.stringify(invalid) === JSON.stringify(this.#invalid)) return
-      this.#invalid = invalid
-      void import('./author-errors.ts').then(({ showInvalidAttribute }) => showInvalidAttribute(this, this.#invalid))
+      const { observedAttributes } = this.constructor as typeof LitElement
+      const known = [...observedAttributes, 'theme', 'slide', 'loading']
+      const suspects = [...this.attributes]
+        .filter(({ name, value }) => (known.includes(name) ? !isAllowed(this, name, value) : !isGlobalAttribute(name)))
+        .map(({ name, value }) => ({ name, value, allowed: allowedValues[name] }))
+      const key = JSON.stringify(suspects)
+      if (key === this.#suspectsKey) return
+      this.#suspectsKey = key
+      void import('./author-errors.ts').then(({ showAttributeErrors }) => showAttributeErrors(this, suspects, known))
     }
 
     #followTheme(): void {

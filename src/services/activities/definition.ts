@@ -27,9 +27,15 @@ export interface Setting<Value = any> {
   readonly parse?: (name: string, text: string) => Value
 }
 
-interface Action {
+/** An element has a method for each action, and a button can name it in its `command` attribute. */
+export interface Action {
   readonly description: string
+  /** A button's `value` is the first of these. */
   readonly parameters: Fields
+  /** Makes parameters optional. */
+  readonly defaults?: Readonly<Record<string, unknown>>
+  /** What the method's promise resolves to. */
+  readonly result?: Fields
 }
 
 /** What an instructor has done to a run of an activity, apart from injecting faults. @public */
@@ -66,6 +72,8 @@ export interface ActivityDefinition {
   readonly settings: Readonly<Record<string, Setting>>
   /** One peer performs each of these. */
   readonly actions: Readonly<Record<string, Action>>
+  /** Words that an author can use in place of a peer's name, each with its description. */
+  readonly roles?: Readonly<Record<string, string>>
   readonly classActions: Readonly<Record<string, ClassAction>>
   /** The element dispatches each one as `swarm-NAME`. */
   readonly events: Readonly<Record<string, ActivityEvent>>
@@ -81,6 +89,11 @@ export type SettingsOf<Definition extends ActivityDefinition> = {
 export type ParametersOf<Definition extends ActivityDefinition, Name extends keyof Definition['actions']> = RecordOf<
   Definition['actions'][Name]['parameters']
 >
+
+export type ResultOf<
+  Definition extends ActivityDefinition,
+  Name extends keyof Definition['actions'],
+> = Definition['actions'][Name] extends { readonly result: infer Result extends Fields } ? RecordOf<Result> : unknown
 
 export type EventsOf<Definition extends ActivityDefinition> = {
   readonly [Name in keyof Definition['events']]: RecordOf<Definition['events'][Name]['detail']>
@@ -101,8 +114,9 @@ export const defaultSettingsOf = <Definition extends ActivityDefinition>(definit
     Object.entries(definition.settings).map(([name, setting]) => [name, defaultOf(setting, venue)]),
   ) as SettingsOf<Definition>
 
+/** A setting or a parameter is invalid. */
 export class SettingError extends Error {
-  override readonly name = 'SettingError'
+  override readonly name: string = 'SettingError'
   /** The message, for translation. */
   readonly text: Text
 
@@ -112,13 +126,53 @@ export class SettingError extends Error {
   }
 }
 
+/** An action is valid, but is impossible at the moment or has failed. A reader who pressed its button sees the text. */
+export class ActionError extends SettingError {
+  override readonly name = 'ActionError'
+}
+
+/** Validates an action's parameters, and fills in its defaults. Any of them may be given as text, as a button does. */
+export function checkParameters(name: string, action: Action, given: unknown): Record<string, any> {
+  const { parameters, defaults = {} } = action
+  const names = Object.keys(parameters)
+  const words = names.join(', ')
+  if (typeof given !== 'object' || given === null || Array.isArray(given))
+    throw new SettingError(
+      msg('“{action}” takes one object, such as {example}.', { action: name, example: exampleOf(names) }),
+    )
+  const unknown = Object.keys(given).find(key => !names.includes(key))
+  if (unknown !== undefined)
+    throw new SettingError(
+      names.length === 0
+        ? msg('“{action}” takes no parameters.', { action: name })
+        : msg('“{action}” has no parameter named “{name}”. It takes these: {words}.', {
+            action: name,
+            name: unknown.slice(0, 40),
+            words,
+          }),
+    )
+  const read = (key: string, schema: Schema<unknown>): unknown => {
+    const value: unknown = Reflect.get(given, key)
+    if (value !== undefined && value !== defaults[key])
+      return accepts(schema, value) ? value : parseValue(key, schema, formatSetting(value))
+    if (key in defaults) return defaults[key]
+    throw new SettingError(msg('“{action}” needs the parameter “{name}”.', { action: name, name: key }))
+  }
+  return Object.fromEntries(Object.entries(parameters).map(([key, schema]) => [key, read(key, schema)]))
+}
+
+const exampleOf = ([first]: readonly string[]): string => (first === undefined ? '{}' : `{ ${first}: … }`)
+
 /** Reads what an author wrote in an attribute or a lesson. Throws a `SettingError` that says what is allowed. */
 export const parseSetting = <Value>(name: string, setting: Setting<Value>, text: string): Value =>
   setting.parse ? setting.parse(name, text) : parseValue(name, setting.schema, text)
 
 /** The inverse of `parseSetting`. */
-export const formatSetting = (value: unknown): string =>
-  typeof value === 'boolean' ? (value ? 'yes' : 'no') : [value].flat().join(', ')
+export function formatSetting(value: unknown): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no'
+  const items = [value].flat()
+  return items.some(item => typeof item === 'object' && item !== null) ? JSON.stringify(value) : items.join(', ')
+}
 
 export function parseValue<Value>(name: string, schema: Schema<Value>, text: string): Value {
   const check = (value: unknown, problem: Text): Value => {
@@ -137,7 +191,7 @@ export function parseValue<Value>(name: string, schema: Schema<Value>, text: str
     case 'choice':
       return check(text, oneOf(domain.choices))
     case 'boolean':
-      return check(text === 'yes' || (text === 'no' ? false : null), oneOf(['yes', 'no']))
+      return check(/^(yes|true)$/.test(text) || (/^(no|false)$/.test(text) ? false : null), oneOf(['yes', 'no']))
     default:
       return check(text, msg('The value of “{name}” is too long.', { name }))
   }

@@ -110,6 +110,8 @@ export interface Scene<Report> extends CardContext {
   readonly firstReports: ReadonlyMap<PeerId, Report>
   /** The members that have sent no report yet. A caption must not claim anything about them. */
   readonly silent: readonly PeerId[]
+  /** The reader sees only the diagram and the caption, so neither may mention a control. */
+  readonly isFigure?: boolean
 }
 
 /** Whether something that a peer did is news, because its first report did not show it yet. This needs no common clock. */

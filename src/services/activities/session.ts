@@ -2,15 +2,24 @@
 // snapshots from them. Elements, classes, rehearsals, benchmarks and tests all run it, and views only draw its snapshots.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { record } from '../../engine/core/schema.ts'
+import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import type { ActivityModel, ModelOptions } from './activity-model.ts'
-import type { ActivityDefinition, EventsOf, ParametersOf, SettingsOf } from './definition.ts'
+import {
+  ActionError,
+  type ActivityDefinition,
+  checkParameters,
+  type EventsOf,
+  type ParametersOf,
+  type ResultOf,
+  SettingError,
+  type SettingsOf,
+} from './definition.ts'
 import type { ActivityHost, HostedPeer } from './host.ts'
 import { HostedPeers } from './hosted-peers.ts'
 import { Replay, type ReplayState } from './replay.ts'
-import type { Scene } from './scene.ts'
+import { namedPeersMax, type Scene } from './scene.ts'
 
 /** One message makes every peer on a page change within a few milliseconds. They share a snapshot. */
 const snapshotIntervalMs = 100
@@ -31,8 +40,14 @@ export interface Snapshot<Report, Picture> {
 }
 
 export type ActionHandlers<Definition extends ActivityDefinition, Model> = {
-  readonly [Name in keyof Definition['actions']]: (model: Model, parameters: ParametersOf<Definition, Name>) => unknown
+  readonly [Name in keyof Definition['actions']]: (
+    model: Model,
+    parameters: ParametersOf<Definition, Name>,
+  ) => ResultOf<Definition, Name> | Promise<ResultOf<Definition, Name>>
 }
+
+/** The peers that have each of the definition's roles. */
+export type Roles<Definition extends ActivityDefinition> = Record<keyof Definition['roles'], readonly PeerId[]>
 
 export type AnySession = ActivitySession<any, any, any, any>
 export type SnapshotOf<Session extends AnySession> = NonNullable<Session['snapshot']>
@@ -46,6 +61,8 @@ export abstract class ActivitySession<
   abstract readonly definition: Definition
   /** Null until there is something to draw. */
   snapshot: Snapshot<Report, Picture> | null = null
+  /** A figure is an activity without controls, so its captions must not mention any. */
+  isFigure = false
   protected abstract readonly actions: ActionHandlers<Definition, Model>
   protected readonly host: ActivityHost
   protected readonly replay = new Replay<any>(() => this.refresh())
@@ -92,6 +109,15 @@ export abstract class ActivitySession<
   /** Changes what the picture and the caption may know, for example to keep a secret from a class. */
   protected adapt(scene: Scene<Report>): Scene<Report> {
     return scene
+  }
+
+  protected rolesIn(_picture: Picture, _scene: Scene<Report>): Partial<Roles<Definition>> {
+    return {}
+  }
+
+  /** The model that performs an action if the caller has named no peer. */
+  protected actorFor(_action: keyof Definition['actions'], _parameters: Readonly<Record<string, any>>): Model {
+    return this.actor
   }
 
   /** Applies live settings to the open models. */
@@ -152,19 +178,41 @@ export abstract class ActivitySession<
     this.refresh()
   }
 
-  /** Makes a peer here perform an action, once the activity has started. `peer` is its name or ID, and defaults to the actor. */
-  async perform<Name extends keyof Definition['actions'] & string>(
-    name: Name,
-    parameters: ParametersOf<Definition, Name>,
-    peer?: string,
-  ): Promise<void> {
-    const checked = record(this.definition.actions[name]!.parameters).check(parameters, name)
+  /** Resolves once the activity has started, and rejects if it cannot. */
+  async untilStarted(): Promise<void> {
     if (!this.#hasBeenReady) await this.waitFor(() => this.#hasBeenReady || this.#failure !== undefined)
     if (this.#failure !== undefined) throw this.#failure
-    const model = peer === undefined ? this.actor : this.#modelOf(peer)
-    const performing = this.actions[name](model, checked as typeof parameters)
+  }
+
+  /** Makes a peer here perform an action, once the activity has started. If `peer` refers to several, the result is the first one's. */
+  async perform<Name extends keyof Definition['actions'] & string>(
+    name: Name,
+    parameters: Partial<ParametersOf<Definition, Name>>,
+    peer = '',
+  ): Promise<ResultOf<Definition, Name>> {
+    const checked = checkParameters(name, this.definition.actions[name]!, parameters) as ParametersOf<Definition, Name>
+    if (!this.#hasBeenReady || this.#failure !== undefined) await this.untilStarted()
+    const models = peer === '' ? [this.actorFor(name, checked)] : this.peersNamed(peer).map(id => this.#modelOf(id))
+    const performing = models.map(model => this.actions[name](model, checked))
     this.refresh()
-    await performing
+    const [result] = await Promise.all(performing)
+    return result as ResultOf<Definition, Name>
+  }
+
+  /** The participants that an author refers to by name, by number from 1, or by role. Commas separate several references. */
+  peersNamed(references: string): PeerId[] {
+    const everyone = this.#participants
+    const find = (reference: string) =>
+      everyone.find(({ id, name }) => id === reference || name.toLowerCase() === reference.toLowerCase())
+    const resolve = (reference: string): readonly PeerId[] => {
+      const peer = find(reference) ?? (/^\d+$/.test(reference) ? everyone[Number(reference) - 1] : undefined)
+      if (peer !== undefined) return [peer.id]
+      if (reference === 'all') return everyone.map(({ id }) => id)
+      return this.#peersWithRole(reference)
+    }
+    // A person's name may contain a comma.
+    const parts = find(references) ? [references] : references.split(',').map(part => part.trim())
+    return [...new Set(parts.flatMap(resolve))]
   }
 
   on<Name extends keyof Definition['events']>(
@@ -223,7 +271,7 @@ export abstract class ActivitySession<
   close(): void {
     clearTimeout(this.#timer)
     this.replay.stop()
-    this.#closed.abort(new Error('The activity has stopped.'))
+    this.#closed.abort(new DOMException('The activity has stopped.', 'AbortError'))
   }
 
   /** Emits an event once for each `key`. */
@@ -247,9 +295,26 @@ export abstract class ActivitySession<
     )
   }
 
-  /** The ID of the participant with this name. An ID is returned as it is. */
-  protected idOf(peer: string): PeerId {
-    return (this.snapshot?.scene.peers.members.find(({ name }) => name === peer)?.id ?? peer) as PeerId
+  get #participants(): readonly Pick<HostedPeer, 'id' | 'name'>[] {
+    return this.snapshot?.scene.peers.members ?? this.host.peers
+  }
+
+  #peersWithRole(role: string): readonly PeerId[] {
+    const { snapshot } = this
+    const roles = Object.keys(this.definition.roles ?? {})
+    if (!roles.includes(role)) {
+      const names = this.#participants.map(({ name }) => name)
+      throw new SettingError(
+        msg('No peer is named “{name}”. Use a number from 1 to {count}, or one of these: {words}.', {
+          name: role.slice(0, 40),
+          count: names.length,
+          words: [...names.slice(0, namedPeersMax), ...roles, 'all'].join(', '),
+        }),
+      )
+    }
+    const peers = snapshot && this.rolesIn(snapshot.picture, snapshot.scene)[role as keyof Definition['roles']]
+    if (!peers?.length) throw new ActionError(msg('No peer has the role “{role}” at the moment.', { role }))
+    return peers
   }
 
   /** Those that have a model or are about to get one. */
@@ -265,11 +330,15 @@ export abstract class ActivitySession<
     return (first && this.errorOf(first)) ?? this.host.error ?? undefined
   }
 
-  #modelOf(peer: string): Model {
-    const [, model] = [...this.models].find(([{ id, name }]) => peer === id || peer === name) ?? []
+  #modelOf(id: PeerId): Model {
+    const [, model] = [...this.models].find(([peer]) => peer.id === id) ?? []
     if (model !== undefined) return model
-    const names = [...this.models.keys()].map(({ name }) => name).join(', ')
-    throw new RangeError(`No peer on this page is named "${peer}". Choose one of these: ${names}.`)
+    const name = this.#participants.find(peer => peer.id === id)?.name ?? id
+    throw new ActionError(
+      this.host.peers.some(peer => peer.id === id)
+        ? msg('{name} is not running.', { name })
+        : msg('{name} runs in another tab or on another device, so this page cannot act for it.', { name }),
+    )
   }
 
   #refreshSoon(): void {
@@ -302,6 +371,6 @@ export abstract class ActivitySession<
     for (const id of first.keys()) if (!reports.has(id)) first.delete(id)
     for (const [id, report] of reports) if (!first.has(id) && this.hasStarted(report)) first.set(id, report)
     const silent = peers.members.map(({ id }) => id).filter(id => !reports.has(id))
-    return this.adapt({ t, peers, reports, firstReports: new Map(first), silent })
+    return this.adapt({ t, peers, reports, firstReports: new Map(first), silent, isFigure: this.isFigure })
   }
 }

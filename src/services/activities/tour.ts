@@ -304,6 +304,10 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.caption = ''
     if (snapshot === null || !this.#isShown) return
     const partition = this.#partitionText(snapshot.scene)
+    if (this.session.isFigure) {
+      this.caption = partition ?? snapshot.caption
+      return
+    }
     this.#next = partition === null ? this.#suggestNext(snapshot) : this.healExperiment(() => this.session.isSettled)
     const stallNotices = this.#followStall(snapshot)
     this.#notice =

@@ -3,7 +3,8 @@
 import type { Attribute, ClassField, ClassMethod, Event } from 'custom-elements-manifest/schema.js'
 import type { Fields } from '../../engine/core/schema.ts'
 import { activities } from '../../services/activities/catalog.ts'
-import { type ActivityDefinition, type Setting, settingsIn } from '../../services/activities/definition.ts'
+import { type Action, type ActivityDefinition, type Setting, settingsIn } from '../../services/activities/definition.ts'
+import { peerReference, publicActionsOf } from '../../services/activities/public-actions.ts'
 
 interface ActivityApi {
   readonly attributes: readonly Attribute[]
@@ -18,31 +19,35 @@ export function activityApiOf(tagName: string | undefined): ActivityApi {
   )
   if (definition === undefined) return { attributes: [], members: [], events: [] }
   const fields = settingsIn(definition, 'page').map(([name, setting]) => fieldOf(name, setting))
-  const methods = Object.entries(definition.actions).map(
-    ([name, { description, parameters }]): ClassMethod => ({
-      kind: 'method',
-      name,
-      description,
-      parameters: [
-        {
-          name: 'options',
-          optional: Object.keys(parameters).length === 0,
-          type: { text: `{ ${[...propertiesOf(parameters), 'peer?: string'].join('; ')} }` },
-        },
-      ],
-      return: { type: { text: 'Promise<void>' } },
-    }),
-  )
+  const methods = methodsOf(publicActionsOf(definition))
   return {
     attributes: fields.map(({ kind: _, ...field }) => ({ ...field, fieldName: field.name })),
     members: [...fields, ...methods],
     events: Object.entries(definition.events).map(([name, { description, detail }]) => ({
       name: `swarm-${name}`,
       description,
-      type: { text: `CustomEvent<{ ${propertiesOf(detail).join('; ')} }>` },
+      type: { text: `CustomEvent<${objectTypeOf(detail)}>` },
     })),
   }
 }
+
+const methodsOf = (actions: Readonly<Record<string, Action>>): ClassMethod[] =>
+  Object.entries(actions).map(([name, { description, parameters, defaults = {}, result }]) => ({
+    kind: 'method',
+    name,
+    description,
+    parameters:
+      Object.keys(parameters).length === 0
+        ? []
+        : [
+            {
+              name: 'options',
+              optional: Object.keys(parameters).every(key => key in defaults),
+              type: { text: objectTypeOf(parameters, defaults) },
+            },
+          ],
+    return: { type: { text: `Promise<${result === undefined ? 'void' : objectTypeOf(result)}>` } },
+  }))
 
 function fieldOf(name: string, { schema, description, default: initial }: Setting): ClassField {
   const range = schema.domain?.type === 'integer' ? ` From ${schema.name}.` : ''
@@ -55,8 +60,12 @@ function fieldOf(name: string, { schema, description, default: initial }: Settin
   }
 }
 
-const propertiesOf = (fields: Fields): string[] =>
-  Object.entries(fields).map(([name, schema]) => `${name}: ${typeOf(schema.name)}`)
+function objectTypeOf(fields: Fields, defaults: object = {}): string {
+  const properties = Object.entries(fields).map(
+    ([name, schema]) => `${name}${name in defaults ? '?' : ''}: ${typeOf(schema.name)}`,
+  )
+  return `{ ${properties.join('; ')} }`
+}
 
 /** The TypeScript type of a schema with this name. */
 function typeOf(schema: string): string {
@@ -65,6 +74,7 @@ function typeOf(schema: string): string {
   if (schema.startsWith("'")) return schema.replaceAll(' or ', ' | ')
   if (/^(uint|\d+ to \d+)$/.test(schema)) return 'number'
   if (schema === 'text') return 'string'
+  if (schema === peerReference.name) return 'string | number'
   if (schema === 'bool') return 'boolean'
   throw new TypeError(`An element's API cannot have a value of type "${schema}".`)
 }

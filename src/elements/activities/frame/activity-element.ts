@@ -13,7 +13,13 @@ import {
 import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
-import { type ActivityDefinition, settingsIn } from '../../../services/activities/definition.ts'
+import {
+  type Action,
+  type ActivityDefinition,
+  checkParameters,
+  settingsIn,
+} from '../../../services/activities/definition.ts'
+import { publicActionsOf } from '../../../services/activities/public-actions.ts'
 import type { SnapshotOf } from '../../../services/activities/session.ts'
 import type { TextSection } from '../../../services/activities/text-view.ts'
 import type { Experiment, Tour, TourOptions } from '../../../services/activities/tour.ts'
@@ -61,7 +67,12 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
     challenge: { type: Boolean },
+    compact: { type: Boolean, reflect: true },
+    noEmbed: { type: Boolean, attribute: 'no-embed' },
   }
+
+  /** What a button's `command` attribute can name. */
+  static actions: Readonly<Record<string, Action>>
 
   protected static definition: ActivityDefinition
 
@@ -72,7 +83,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       element.createProperty(name, propertyFor(setting))
       element.addInitializer(instance => Reflect.set(instance, name, setting.default))
     }
-    for (const name of Object.keys(definition.actions))
+    element.actions = publicActionsOf(definition)
+    for (const name of Object.keys(element.actions))
       Reflect.set(element.prototype, name, function (this: ActivityElement<any>, parameters = {}) {
         return this.#perform(name, parameters)
       })
@@ -88,6 +100,10 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   declare noInvite: boolean
   /** Opens the activity's challenge, a game against bots, instead of the live demo. No peers start until the visitor leaves it. */
   declare challenge: boolean
+  /** Shows only the diagram and the caption, as a figure that the page's own buttons steer. */
+  declare compact: boolean
+  /** Hides the Embed button. */
+  declare noEmbed: boolean
   protected readonly language = new LocalizeController(this)
   readonly #definition = (this.constructor as typeof ActivityElement).definition
   readonly #settings = new SettingsController(this, this.#definition, changes => this.#applySettings(changes))
@@ -117,7 +133,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     super()
     this.room = ''
     this.peers = this.joinedRoom = null
-    this.noInvite = this.challenge = false
+    this.noInvite = this.challenge = this.compact = this.noEmbed = false
   }
 
   protected abstract openTour(swarm: PageSwarm, options: TourOptions<ItsTour['session']>): ItsTour
@@ -158,9 +174,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
-    void this.updateComplete.then(() => {
-      if (this.isConnected) this.#resizeObserver.observe(this.renderRoot.querySelector('.overview')!)
-    })
+    void this.updateComplete.then(() => this.#observeOverview())
   }
 
   override disconnectedCallback(): void {
@@ -169,23 +183,51 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   protected override update(changes: PropertyValues): void {
+    if (changes.has('compact')) this.#viewName = 'diagram'
     this.#followSwarm()
     if (this.#tour !== null && this.isHidden) this.#wakeCopies()
+    if (this.#tour !== null) this.#tour.session.isFigure = this.compact
     this.#tour?.setShown(this.#isDrawn)
     this.#tour?.session.setTranslator(this.language.t)
     this.#isCapturing = this.#isDrawn && (this.#isCapturing || this.#viewName === 'network')
     super.update(changes)
   }
 
+  protected override updated(changes: PropertyValues): void {
+    if (changes.has('compact')) this.#observeOverview()
+  }
+
+  #observeOverview(): void {
+    this.#resizeObserver.disconnect()
+    if (this.isConnected) this.#resizeObserver.observe(this.renderRoot.querySelector('.overview')!)
+  }
+
   protected override render(): TemplateResult {
+    const { t } = this.language
+    return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
+    ${this.challenge ? this.#renderChallenge() : nothing}
+    ${this.compact ? this.#renderFigure() : this.#renderFrame()}
+    <slot name="caption"></slot>`
+  }
+
+  #renderFigure(): TemplateResult {
+    const { t } = this.language
+    const view = this.#view
+    const showsText = this.#viewName === 'text'
+    return html`<div class="figure" part="frame" role="group" aria-label=${t(this.#definition.title)} ?hidden=${this.challenge}>
+      <button type="button" class="describe" aria-pressed=${showsText} @click=${() => this.#showView(showsText ? 'diagram' : 'text')}>${t('Show as text')}</button>
+      <div class="overview" part="overview">${this.#renderPlaceholder() ?? (view ? this.#renderView(view) : nothing)}</div>
+      <div class="caption"><p part="caption" aria-live="polite">${view ? this.#renderCaption(view.tour) : nothing}</p></div>
+    </div>`
+  }
+
+  #renderFrame(): TemplateResult {
     const { t } = this.language
     const { swarm } = this
     const { title, lab } = this.#definition
     const view = this.#view
     const panel = this.#topBar.renderPanel(t)
-    return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
-    ${this.challenge ? this.#renderChallenge() : nothing}
-    <div class="frame ${panel === nothing ? '' : 'has-panel'} shows-${this.#viewName} ${this.#paused ? 'paused' : ''}" part="frame" ?hidden=${this.challenge} @click=${() => this.#tour?.dismissNotice()}>
+    return html`<div class="frame ${panel === nothing ? '' : 'has-panel'} shows-${this.#viewName} ${this.#paused ? 'paused' : ''}" part="frame" ?hidden=${this.challenge} @click=${() => this.#tour?.dismissNotice()}>
       ${this.#topBar.render({
         t,
         swarm,
@@ -200,7 +242,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         isPaused: this.#paused !== null,
         showView: name => this.#showView(name),
         togglePause: () => this.#setPaused(this.#paused === null),
-        embed: () => this.#embed(),
+        embed: this.noEmbed ? null : () => this.#embed(),
         playChallenge: () => this.#switchTo('challenge'),
       })}
       ${view && this.#viewName !== 'network' ? renderFaultStrip(view.tour) : nothing}
@@ -371,7 +413,9 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     this.requestUpdate()
   }
 
-  async #perform(action: string, { peer, ...parameters }: { readonly peer?: string }): Promise<void> {
+  async #perform(action: string, given: unknown): Promise<unknown> {
+    const parameters = checkParameters(action, (this.constructor as typeof ActivityElement).actions[action]!, given)
+    const { steer } = await import('../../../services/activities/steering.ts')
     this.challenge = false // Actions need the demo's peers.
     await this.updateComplete // The caller may just have changed a setting.
     while (this.#tour === null) {
@@ -379,7 +423,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       if (this.#runningCopy !== undefined) this.#takeOver()
       else await new Promise<void>(resolve => this.#waiting.push(resolve))
     }
-    await this.#tour.session.perform(action, parameters, peer)
+    this.#setPaused(false)
+    return await steer(this.#tour, action, parameters)
   }
 
   #applySettings(changes: Readonly<Record<string, unknown>>): void {
@@ -434,6 +479,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     const tour = this.openTour(swarm, { settings: this.#settings.values, t: this.language.t } as TourOptions<any>)
     this.#tour = tour
     this.#openedInstance = this.#settings.instance
+    tour.session.isFigure = this.compact
     tour.setShown(this.#isDrawn)
     tour.session.subscribe(() => this.requestUpdate())
     for (const name of Object.keys(this.#definition.events))
@@ -441,6 +487,6 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         this.dispatchEvent(new CustomEvent(`swarm-${name}`, { detail, bubbles: true, composed: true })),
       )
     if (copy !== undefined) this.#overrideSettingsOfCopy(tour)
-    if (!this.noInvite) void loadElement('swarm-invite')
+    if (!this.noInvite && !this.compact) void loadElement('swarm-invite')
   }
 }

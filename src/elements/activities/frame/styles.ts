@@ -138,6 +138,14 @@ export const frameStyles = css`
   .next.instruction::after { content: none; }
   @keyframes working { to { background-position: 200% 0; } }
 
+  ::slotted([slot='caption']) { margin: var(--space-2) 0 0 !important; color: var(--quiet); font-size: calc(0.9375 * var(--text)); text-align: center; }
+  .figure { --control-text: calc(0.875 * var(--text)); position: relative; }
+  .figure > .overview { block-size: var(--swarm-figure-height, var(--figure-height, 22em)); }
+  /* The page must not move when the caption changes, so there is room for a long one. */
+  .figure > .caption { max-inline-size: 44em; min-block-size: 2lh; max-block-size: none; margin: var(--space-1) auto 0; overflow: visible; text-align: center; text-wrap: balance; }
+  .describe { position: absolute; z-index: 1; inset: 0 0 auto auto; font-size: var(--small); }
+  .describe:not(:focus-visible, [aria-pressed='true']) { clip-path: inset(50%); }
+
   @media print {
     .top > :is(button:not(.status), .popup), .steps, .presence { display: none; }
   }
@@ -172,6 +180,8 @@ export const frameStyles = css`
     .chips button { flex: none; }
     .details { grid-area: details; padding-block: var(--space-1); }
     .presence { grid-area: presence; padding-block: 0; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
+    .figure > .overview { block-size: var(--swarm-figure-height, var(--narrow-figure-height, 17em)); }
+    .figure > .caption { min-block-size: 4lh; }
     .wide-only { display: none; }
     /* Below the caption, the button would miss a phone's first screen. */
     .caption-bar { gap: var(--space-2); align-items: start; padding: var(--space-2) 0.75em; border: 0; }

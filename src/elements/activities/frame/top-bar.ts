@@ -30,10 +30,11 @@ export interface TopBarOptions {
   /** The `room` attribute to invite to, or null to offer no invitation. */
   readonly invitationRoom: string | null
   readonly labUrl: URL | null
+  /** Null hides the button. */
+  readonly embed: (() => void) | null
   renderMenu(): Content
   showView(view: ViewName): void
   togglePause(): void
-  embed(): void
   playChallenge(): void
 }
 
@@ -194,6 +195,6 @@ function renderPauseButton({ t, isPaused, togglePause }: TopBarOptions): Templat
 }
 
 const renderEmbedButton = ({ t, embed }: TopBarOptions): Content =>
-  isSingleFile
+  isSingleFile || embed === null
     ? nothing
     : html`<button type="button" class="embed" aria-haspopup="dialog" @click=${embed}>${t('Embed')}</button>`

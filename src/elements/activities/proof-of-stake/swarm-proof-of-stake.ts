@@ -69,7 +69,7 @@ export class SwarmProofOfStake extends ActivityElement<ProofOfStakeTour> {
   protected override renderMenu({ t, session }: View<ProofOfStakeTour>): Content {
     const title = t('Balances and stakes')
     return html`<button type="button" @click=${() => this.showPanel(title, renderAccounts)}>${title}</button>
-      <button type="button" @click=${() => session.perform('restart', {}).catch(console.warn)}>${t('Restart the chain')}</button>`
+      <button type="button" @click=${() => session.perform('startOver', {}).catch(console.warn)}>${t('Restart the chain')}</button>`
   }
 
   /** The first peers are all validators, and a validator cannot add to its stake. */

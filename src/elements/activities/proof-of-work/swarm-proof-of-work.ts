@@ -73,7 +73,7 @@ export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
     const { isPartitioned, secondSide } = tour
     return html`<button type="button" ?disabled=${!isPartitioned && secondSide.length === 0}
         @click=${() => tour.partition(isPartitioned ? [] : secondSide)}>${isPartitioned ? t('Heal the partition') : t('Partition the network')}</button>
-      <button type="button" @click=${() => session.perform('restart', {}).catch(console.warn)}>${t('Restart the chain')}</button>`
+      <button type="button" @click=${() => session.perform('startOver', {}).catch(console.warn)}>${t('Restart the chain')}</button>`
   }
 
   /** The copy is taken once, so neither new blocks nor the visitor's edits pass between it and the real chain. */

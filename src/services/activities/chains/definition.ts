@@ -7,5 +7,5 @@ export const coins = intBetween(1, 1_000_000)
 
 export const chainActions = {
   pay: { parameters: { to: peerName, amount: coins }, description: 'Pays coins to another peer.' },
-  restart: { parameters: {}, description: 'Starts over from a new genesis block.' },
+  startOver: { parameters: {}, description: 'Starts over from a new genesis block.' },
 } as const

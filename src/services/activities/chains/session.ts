@@ -23,7 +23,7 @@ export abstract class ChainSession<
   protected readonly chainActions = {
     pay: (model: Model, { to, amount }: { readonly to: string; readonly amount: number }) =>
       this.#pay(model, to, amount),
-    restart: (model: Model) => model.restart(),
+    startOver: (model: Model) => model.restart(),
   }
 
   protected abstract openChain(options: ChainOptions): Promise<Model>
@@ -65,8 +65,9 @@ export abstract class ChainSession<
   }
 
   async #pay(model: Model, to: string, amount: number): Promise<void> {
-    const recipient = this.idOf(to)
-    if (!model.recipients.includes(recipient)) throw new RangeError(`No other peer on the chain is named "${to}".`)
+    const [recipient] = this.peersNamed(to)
+    if (recipient === undefined || !model.recipients.includes(recipient))
+      throw new RangeError(`No other peer on the chain is named "${to}".`)
     await model.pay(recipient, amount)
     const status = model.payment?.status
     if (status?.type === 'refused') throw new Error(`The payment was rejected: ${status.reason}.`)

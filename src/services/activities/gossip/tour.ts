@@ -72,7 +72,7 @@ export class GossipTour extends Tour<GossipSession> {
     return { label: t('Try gossipsub'), run: hasCaughtUp ? switchTo('gossipsub') : undefined }
   }
 
-  #spreadRumor(): Promise<void> {
+  #spreadRumor(): Promise<unknown> {
     return this.session.perform('spread', { text: suggestedRumor(this.session.actor, this.t) })
   }
 }

@@ -13,10 +13,10 @@ interface ActivityWorkload {
   /** The lesson's step. */
   readonly step: string
   readonly isForWholeClass?: true
-  run(hall: PlayingClass): Promise<void>
+  run(hall: PlayingClass): Promise<unknown>
 }
 
-const perform = ({ activity }: JoinedClass, action: string, parameters: object): Promise<void> =>
+const perform = ({ activity }: JoinedClass, action: string, parameters: object): Promise<unknown> =>
   activity!.session!.perform(action, parameters as never)
 
 const groupsOf = (hall: PlayingClass): JoinedClass[][] =>

@@ -117,9 +117,11 @@ it('holds an early action until the peers have connected', async () => {
 
 it('rejects an action with a bad parameter or an unknown peer', async () => {
   const { session } = openPage()
-  await expect(session.perform('spread', { text: 3 as never })).rejects.toThrow('spread.text: expected text')
+  await expect(session.perform('spread', { text: 'x'.repeat(5000) })).rejects.toThrow(
+    'The value of “text” is too long.',
+  )
   await expect(settle(session.perform('spread', { text: 'Hi' }, 'Cat'))).rejects.toThrow(
-    'No peer on this page is named "Cat". Choose one of these: Elk, Fox, Owl, Yak.',
+    'No peer is named “Cat”. Use a number from 1 to 4, or one of these: Elk, Fox, Owl, Yak,',
   )
 })
 
