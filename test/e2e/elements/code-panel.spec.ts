@@ -47,6 +47,30 @@ test('the Code panel loads on demand, follows the run, and shows the diff of a b
   await expect(panel.getByRole('status')).toContainText('The source code of this lab is not available.')
 })
 
+test('the Code panel says when its code or the sources are missing, and loads them on request @full', async ({
+  page,
+}) => {
+  const missing = new Set(['swarm-code', 'raft-sources'])
+  for (const name of missing)
+    await page.route(`**/${name}-*.js`, route =>
+      missing.has(name) ? route.fulfill({ status: 404 }) : route.continue(),
+    )
+  await page.goto(`${site.origin}demo/lab.html?protocol=raft`)
+  await openSection(page, 'Code')
+  const panel = page.getByRole('group', { name: 'Code', exact: true })
+
+  await expect(panel.getByRole('alert')).toContainText('This panel could not be loaded.')
+  missing.delete('swarm-code')
+  await panel.getByRole('button', { name: 'Try again' }).press('Enter')
+  await expect(panel).toBeFocused()
+
+  await expect(panel.getByRole('alert')).toContainText('The source code could not be loaded.')
+  missing.delete('raft-sources')
+  await panel.getByRole('button', { name: 'Try again' }).press('Enter')
+  await expect(panel.getByRole('group', { name: 'Source code' })).toBeVisible()
+  await expect(panel.getByRole('alert')).toHaveCount(0)
+})
+
 for (const [screen, path, viewport, linesMin] of [
   ['a laptop', 'lab.html?protocol=raft', { width: 1280, height: 760 }, 20],
   ['a phone', 'lab.html?protocol=raft', { width: 375, height: 667 }, 15],

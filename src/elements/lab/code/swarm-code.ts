@@ -9,6 +9,7 @@ import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import { baseStyles } from '../../shared/base-styles.ts'
+import { renderLoadFailure } from '../../shared/load-failure.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { siteUrl } from '../../shared/site-url.ts'
 import { changedOptionsOf } from '../session/run-settings.ts'
@@ -24,6 +25,8 @@ type Step = StepTraceEvent<any>
 const codeStyles = css`
   section { display: flex; flex-direction: column; block-size: 100%; font-size: var(--small); }
   section > p, footer { padding: var(--space-1) var(--space-2); }
+  .load-failure { padding: var(--space-2); }
+  .load-failure button { margin-block-start: var(--space-2); }
   .step { font-weight: 600; overflow-wrap: anywhere; }
   footer { display: flex; flex-wrap: wrap; gap: var(--space-2); }
   footer a, select { min-block-size: 2.25rem; padding: 0 var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-cell); background: var(--ground); color: var(--ink); }
@@ -87,6 +90,11 @@ export class SwarmCode extends LabViewElement {
     const lab = this.session?.lab ?? null
     if (lab === this.#lab) return
     this.#lab = lab
+    this.#load()
+  }
+
+  #load(): void {
+    const lab = this.#lab
     this.code = 'loading'
     if (lab !== null) void loadCode(lab).then(code => lab === this.#lab && (this.code = code))
   }
@@ -111,11 +119,13 @@ export class SwarmCode extends LabViewElement {
     const status = {
       loading: t('Loading…'),
       missing: t('The source code of this lab is not available. Only the built-in labs include theirs.'),
-      failed: t('The source code could not be loaded. Check your connection and reload the page.'),
     }
-    return html`<section part="code">
-      ${typeof code === 'string' ? html`<p class="quiet" role="status">${status[code]}</p>` : this.#renderCode(session, code, texts)}
-    </section>`
+    const renderContent = () => {
+      if (code === 'failed') return renderLoadFailure(t('The source code could not be loaded.'), () => this.#load(), t)
+      if (typeof code === 'string') return html`<p class="quiet" role="status">${status[code]}</p>`
+      return this.#renderCode(session, code, texts)
+    }
+    return html`<section part="code" tabindex="-1">${renderContent()}</section>`
   }
 
   #renderCode(session: LabSession, code: LabCode, texts: LabTexts): TemplateResult {
@@ -220,7 +230,8 @@ async function loadCode(lab: Lab): Promise<LabCode | 'missing' | 'failed'> {
   try {
     const [instrumented, sources] = await Promise.all([loadInstrumentedLab(lab.name), loadLabSources(lab.name)])
     return instrumented?.lab === lab && sources !== null ? { ...instrumented, sources } : 'missing'
-  } catch {
+  } catch (error) {
+    console.warn(error)
     return 'failed'
   }
 }

@@ -5,6 +5,7 @@ import { keyed } from 'lit/directives/keyed.js'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { renderLoadFailure } from '../../shared/load-failure.ts'
 import { reveal, type SectionName, sectionTitles, viewsOf } from './sections.ts'
 
 /** The button for faults is in the "Try it" bar instead, and the one for captions is in the header. */
@@ -16,6 +17,8 @@ type RenderExtras = (section: SectionName) => unknown
 export class SidePanel {
   readonly #host: LitElement
   #section: SectionName | null = null
+  /** The open section's code could not be downloaded. */
+  #hasFailed = false
 
   constructor(host: LitElement) {
     this.#host = host
@@ -29,6 +32,7 @@ export class SidePanel {
 
   #open(section: SectionName | null): void {
     this.#section = section
+    this.#hasFailed = false
     this.#host.requestUpdate()
     if (section !== null) void this.#host.updateComplete.then(() => reveal(this.#query('.panel > .tabs')))
   }
@@ -71,9 +75,22 @@ export class SidePanel {
   #renderSection(section: SectionName, session: LabSession, t: Translator, renderExtras: RenderExtras): TemplateResult {
     const views = viewsOf(section, session)
     const loading = views.filter(({ element }) => customElements.get(element) === undefined)
-    for (const { element } of loading) void loadElement(element).then(() => this.#host.requestUpdate())
-    return html`<div class="opened" role="group" tabindex="0" aria-label=${t(sectionTitles[section])} aria-busy=${loading.length > 0}>
-      ${views.map(({ render }) => html`<div>${render(session)}</div>`)} ${renderExtras(section)}
+    const hasFailed = this.#hasFailed && loading.length > 0
+    const shown = hasFailed ? views.filter(view => !loading.includes(view)) : views
+    if (!hasFailed) for (const { element } of loading) void this.#load(element, section)
+    return html`<div class="opened" role="group" tabindex="0" aria-label=${t(sectionTitles[section])} aria-busy=${loading.length > 0 && !hasFailed}>
+      ${hasFailed ? html`<div>${renderLoadFailure(t('This panel could not be loaded.'), () => this.#open(section), t)}</div>` : nothing}
+      ${shown.map(({ render }) => html`<div>${render(session)}</div>`)} ${renderExtras(section)}
     </div>`
+  }
+
+  async #load(element: string, section: SectionName): Promise<void> {
+    try {
+      await loadElement(element)
+    } catch (error) {
+      console.warn(error)
+      if (section === this.#section) this.#hasFailed = true
+    }
+    this.#host.requestUpdate()
   }
 }

@@ -74,6 +74,8 @@ export const panelsStyles = css`
   .opened > * { padding-block: calc(1.5 * var(--space-2)); }
   .opened > * + * { border-block-start: 1px solid var(--line); }
   .opened h3 { margin-block-end: var(--space-2); font-size: var(--text); }
+  .has-code .load-failure { padding: var(--space-2); }
+  .load-failure button { margin-block-start: var(--space-2); }
   .opened swarm-faults { font-size: var(--control); }
   .property-list { max-block-size: 20rem; overflow-y: auto; padding: calc(1.5 * var(--space-2)) var(--space-3); outline-offset: -3px; }
   .introduce-bug { margin-block-start: var(--space-2); border-color: var(--accent); border-radius: var(--radius-control); font-size: var(--control); font-weight: 600; }
