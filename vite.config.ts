@@ -11,6 +11,7 @@ import { offlinePlugin } from './demo/tooling/offline-plugin.ts'
 import { searchPlugin } from './demo/tooling/search-plugin.ts'
 import { siteChromePlugins } from './demo/tooling/site-chrome-plugin.ts'
 import { devServerPlugin } from './src/tooling/dev-server-plugin.ts'
+import { fileNamesPlugin } from './src/tooling/file-names-plugin.ts'
 import { labCodePlugin } from './src/tooling/lab-code/plugin.ts'
 import { labSourcesPlugin } from './src/tooling/lab-sources-plugin.ts'
 import { licensePlugins } from './src/tooling/licenses-plugin.ts'
@@ -91,6 +92,7 @@ export default defineConfig({
     trimLibp2pPlugin,
     workersPlugin,
     chunksPlugin(),
+    fileNamesPlugin,
     embeddingPlugin(),
     compileHintsPlugin(/\/(src\/(network|services)|node_modules\/(@?libp2p|yjs))\//, { except: 'core' }),
     offlinePlugin(),

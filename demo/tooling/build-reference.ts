@@ -99,6 +99,7 @@ const application = await Application.bootstrap({
   excludeExternals: true,
   excludeInternal: true,
   disableSources: true,
+  githubPages: false, // Its `.nojekyll` would have no effect in a subfolder.
   skipErrorChecking: true, // `npm run types` checks them.
   logLevel: 'Error',
 })

@@ -14,6 +14,7 @@ import { build } from 'vite'
 import { bundleLibrary, isDependency } from './bundle-library.ts'
 import { bundleTypes } from './bundle-types.ts'
 import { checkLibp2pInternals } from './check-libp2p-internals.ts'
+import { fileNamesPlugin } from './file-names-plugin.ts'
 import { licensePlugins } from './licenses-plugin.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -28,7 +29,7 @@ async function buildRelay(): Promise<void> {
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [licenses.collect, licenses.emit],
+    plugins: [fileNamesPlugin, licenses.collect, licenses.emit],
     ssr: { noExternal: true, external: ['vite'] },
     build: {
       ssr: true,

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { rolldown } from 'rolldown'
 import { viteImportGlobPlugin } from 'rolldown/experimental'
+import { fileNamesPlugin } from './file-names-plugin.ts'
 import { labCodePlugin } from './lab-code/plugin.ts'
 import { labNames } from './lab-names.ts'
 import { labSourcesPlugin } from './lab-sources-plugin.ts'
@@ -50,6 +51,7 @@ export async function bundleLibrary(folder: string): Promise<void> {
       labSourcesPlugin,
       labCodePlugin(),
       trimLibp2pPlugin,
+      fileNamesPlugin,
       licenses.collect,
       licenses.emit,
     ],

@@ -6,6 +6,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { rolldown } from 'rolldown'
 import { dts } from 'rolldown-plugin-dts'
+import { fileNamesPlugin } from './file-names-plugin.ts'
 import { labNames } from './lab-names.ts'
 import { elementTypes } from './manifest/element-types.ts'
 
@@ -31,7 +32,7 @@ export async function bundleTypes(distFolder: string, compilerOptions: readonly 
       Object.entries(entries).map(([name, path]) => [name, join(declarations, `${path}.d.ts`)]),
     ),
     external: /^[^./]/,
-    plugins: [dts({ dtsInput: true, emitDtsOnly: true })],
+    plugins: [dts({ dtsInput: true, emitDtsOnly: true }), fileNamesPlugin],
   })
   await bundle.write({
     dir: join(distFolder, 'types'),

@@ -10,6 +10,7 @@ import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
 import { toError } from '../../../src/engine/core/to-error.ts'
+import { isSkippedByHosts } from '../../../src/tooling/file-names-plugin.ts'
 import { findBrokenLinks } from '../../support/broken-links.ts'
 import { closeBrowser, Project, withPage } from './project.ts'
 import { embeddingSnippet, typeScriptSnippets } from './snippets.ts'
@@ -61,6 +62,11 @@ test('the tarball has no build tooling, source maps or Pyodide, and stays within
   expect(files).toContain('package/dist/pages/custom-elements.json')
   expect(files.filter(path => /\/tooling\/|\/pages\/pyodide\/|\.map$/.test(path))).toEqual([])
   expect(statSync(tarball).size).toBeLessThan(tarballBytesMax)
+})
+
+test('no built file in the tarball has a name that Jekyll skips', () => {
+  const files = execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).split('\n')
+  expect(files.filter(path => path.startsWith('package/dist/') && isSkippedByHosts(path))).toEqual([])
 })
 
 test('the tarball has no solution to an assignment', () => {

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
 import manifest from '../../../package.json' with { type: 'json' }
+import { isSkippedByHosts } from '../../../src/tooling/file-names-plugin.ts'
 import { closeBrowser, Project, withPage } from './project.ts'
 
 const tarball = inject('tarball')
@@ -28,6 +29,10 @@ test('the checksums match the three files', () => {
   expect(lines).toHaveLength(3)
   for (const [checksum, name] of lines.map(line => line.split('  ')))
     expect(createHash('sha256').update(readReleased(name!)).digest('hex')).toBe(checksum)
+})
+
+test.each(['site', 'elements'] as const)('the %s download has no file whose name Jekyll skips', kind => {
+  expect(readdirSync(unzip(kind).folder, { recursive: true, encoding: 'utf8' }).filter(isSkippedByHosts)).toEqual([])
 })
 
 test('the site works in a subfolder of a static host, and includes Python', async () => {
