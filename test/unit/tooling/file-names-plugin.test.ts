@@ -1,3 +1,5 @@
+// Builds small bundles from modules whose names a host would skip.
+
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
