@@ -2,16 +2,17 @@
 
 import { savedProgress } from '../assignments/saved-progress.ts'
 import { cards, meter, showNextStep, showProgressOf, showTotal, statusLine, t } from './overview.ts'
-import { openProgress, openReading } from './saved-progress.ts'
+import { openChapterAnswers, openProgress, openReading } from './saved-progress.ts'
 
 const resetButton = document.querySelector<HTMLButtonElement>('.reset-progress')!
 const reading = openReading()
-const tasksOf = new Map([...cards.keys()].map(name => [name, openProgress(name)]))
-const courseTables = [reading, ...tasksOf.values()]
+const tasksOf = new Map([...cards.keys()].map(name => [name, [openProgress(name), openChapterAnswers(name)]]))
+const courseTables = [reading, ...[...tasksOf.values()].flat()]
 
 function showProgress(): void {
-  const chapters = [...tasksOf].map(([name, tasks]) => {
-    const [visit, doneCount] = [reading.get(name), tasks.entries().length]
+  const chapters = [...tasksOf].map(([name, tables]) => {
+    const visit = reading.get(name)
+    const doneCount = tables.reduce((sum, table) => sum + table.entries().length, 0)
     // Earlier releases saved only the tasks.
     return { name, doneCount, isStarted: visit !== undefined || doneCount > 0, isRead: false, openedAtMs: 0, ...visit }
   })

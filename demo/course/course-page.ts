@@ -3,16 +3,18 @@
 import { toError } from '../../src/engine/core/to-error.ts'
 import '../../src/elements/autoloader.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
+import { reportProgress } from '../../src/elements/question/events.ts'
 import { nextPaint } from '../../src/elements/shared/lazy-loading.ts'
 import { deepEqual } from '../../src/engine/core/state-value.ts'
 import type { ChallengeGoal, ChallengeRules, GivenOptions } from '../../src/lab/interactive/challenge.ts'
 import { isChapter } from './chapters.ts'
-import { type Progress, type RecordStore, recordStoreFrom, reportProgress, takeLaunchQuery } from './progress-report.ts'
-import { openProgress, openReading } from './saved-progress.ts'
+import { type RecordStore, recordStoreFrom, sendStatement, takeLaunchQuery } from './progress-report.ts'
+import { moveEarlierAnswers, openChapterAnswers, openProgress, openReading } from './saved-progress.ts'
 
 const main = document.querySelector('main')!
 const chapter = main.dataset.chapter!
-const tasks = [...main.querySelectorAll<HTMLElement>('[data-answer], [data-goal]')]
+const questions = [...main.querySelectorAll<HTMLElement>('swarm-question')]
+const exercises = [...main.querySelectorAll<HTMLElement>('[data-goal]')]
 
 void loadElement('swarm-term')
 
@@ -26,8 +28,7 @@ try {
 if (recordStore !== null) {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('main a[href^="./"]')) link.search = launchQuery
   main.prepend(recordStoreNotice(recordStore))
-  // A link can scroll past the top of the page.
-  for (const task of tasks) task.after(recordStoreNotice(recordStore))
+  for (const task of [...questions, ...exercises]) reportTo(recordStore, task)
 }
 
 function recordStoreNotice({ endpoint }: RecordStore): HTMLElement {
@@ -39,8 +40,10 @@ function recordStoreNotice({ endpoint }: RecordStore): HTMLElement {
   return notice
 }
 
-function report(source: Element, progress: Progress): void {
-  reportProgress(source, progress, recordStore).catch(showReportError)
+function reportTo(store: RecordStore, task: HTMLElement): void {
+  // A link can scroll past the notice at the top of the page.
+  task.after(recordStoreNotice(store))
+  task.addEventListener('swarm-progress', ({ detail }) => sendStatement(detail, store).catch(showReportError))
 }
 
 function showReportError(error: unknown): void {
@@ -82,29 +85,23 @@ workshop?.addEventListener('swarm-run', ({ detail }) => {
 })
 
 const saved = openProgress(chapter)
-for (const [position, task] of tasks.entries()) {
-  if (task.dataset.goal === undefined) setUpQuestion(task, position)
-  else setUpExercise(task, position)
+for (const exercise of exercises) setUpExercise(exercise, exercise.dataset.key!)
+for (const question of questions) {
+  const { moment } = question.dataset
+  if (moment !== undefined) question.addEventListener('swarm-answer', () => (location.hash = moment))
 }
+const namesByEarlierKey = questions.flatMap(question => {
+  const { earlierKey } = question.dataset
+  return earlierKey === undefined ? [] : [[earlierKey, question.getAttribute('name')!] as const]
+})
+if (isChapter(chapter)) void moveEarlierAnswers(saved, openChapterAnswers(chapter), new Map(namesByEarlierKey))
 
-function setUpQuestion(question: HTMLElement, position: number): void {
-  for (const [index, choice] of [...question.querySelectorAll('input')].entries()) {
-    void saved.loaded.then(() => (choice.checked = saved.get(`${position}`) === index))
-    choice.addEventListener('change', () => {
-      location.hash = question.dataset.answer!
-      saved.set(`${position}`, index)
-      const title = question.querySelector('legend')!.textContent
-      report(question, { type: 'answered', title, isRight: choice.closest('.right') !== null })
-    })
-  }
-}
-
-function setUpExercise(exercise: HTMLElement, position: number): void {
+function setUpExercise(exercise: HTMLElement, key: string): void {
   const status = document.createElement('output')
   exercise.firstElementChild!.append(' ', status)
   const solvedText = `✓ ${main.dataset.solved}`
   void saved.loaded.then(() => {
-    if (saved.get(`${position}`) === true) status.textContent = solvedText
+    if (saved.get(key) === true) status.textContent = solvedText
   })
 
   const goal = JSON.parse(exercise.dataset.goal!) as ChallengeGoal
@@ -131,8 +128,8 @@ function setUpExercise(exercise: HTMLElement, position: number): void {
       if (progress !== 'reached') return explain(isChangedByReader(session.run, given) ? reachedAnyway! : demonstrated!)
       isReported = true
       status.textContent = solvedText
-      saved.set(`${position}`, true)
-      report(exercise, { type: 'solved', title: exercise.querySelector('strong')!.textContent, isRight: true })
+      saved.set(key, true)
+      reportProgress(exercise, { type: 'solved', title: exercise.querySelector('strong')!.textContent, isRight: true })
     }
     session.watch(check)
     check()

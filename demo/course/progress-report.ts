@@ -1,13 +1,7 @@
-// Reports answered questions and solved exercises: as a DOM event, to the page that embeds the chapter, and to the learning record
-// store of a course platform that opened it with the launch parameters of xAPI: `endpoint`, `auth`, `actor`, and optionally
-// `registration` and `activity_id`.
+// Reports answered questions and solved exercises to the learning record store of a course platform that opened the chapter with the
+// launch parameters of xAPI: `endpoint`, `auth`, `actor`, and optionally `registration` and `activity_id`.
 
-export interface Progress {
-  readonly type: 'answered' | 'solved'
-  /** The question or exercise. */
-  readonly title: string
-  readonly isRight: boolean
-}
+import type { Progress } from '../../src/elements/question/events.ts'
 
 export interface RecordStore {
   readonly endpoint: URL
@@ -84,11 +78,7 @@ function statementOf(progress: Progress, store: RecordStore, page: URL): object 
   }
 }
 
-export async function reportProgress(source: Element, progress: Progress, store: RecordStore | null): Promise<void> {
-  source.dispatchEvent(new CustomEvent('swarm-progress', { detail: progress, bubbles: true }))
-  // To any origin: it says nothing about the reader.
-  if (parent !== window) parent.postMessage({ type: 'tabswarm-progress', progress }, '*')
-  if (store === null) return
+export async function sendStatement(progress: Progress, store: RecordStore): Promise<void> {
   const response = await fetch(new URL('statements', store.endpoint), {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', 'X-Experience-API-Version': '1.0.3', Authorization: store.auth },

@@ -52,7 +52,7 @@ export function renderCoursePage(
       return text + renderGlossary(glossary, language, chapter => titleOf(sources.get(chapter)!))
     return (isChapter(name) ? withOutline(withAssignment(text, page, t), t) : text) + neighborLinks(name, sources, t)
   }
-  const body = `<main class="${isContents ? 'overview' : 'column'}" data-pagefind-body data-chapter="${name}" data-solved="${escapeHtml(t('Solved'))}" data-demonstrated="${escapeHtml(t('Watching a scenario does not solve the exercise. Reach the goal with your own changes.'))}" data-reached-anyway="${escapeHtml(t('Not solved: this run reaches the goal even without your changes. Start from a scenario that does not.'))}" data-against-rules="${escapeHtml(t('Not solved: this run reaches the goal with a change that the exercise does not allow.'))}" data-with-bug="${escapeHtml(t('Not solved: this run has a bug in the protocol. Remove the bug, and reach the goal with your own changes.'))}" data-reported-to="${escapeHtml(t('Your answers and solved exercises are sent to:'))}" data-not-reported="${escapeHtml(t('The course platform does not hear of your progress:'))}">
+  const body = `<main class="${isContents ? 'overview' : 'column'}" data-pagefind-body data-chapter="${name}" data-swarm-page="course/${name}" data-solved="${escapeHtml(t('Solved'))}" data-demonstrated="${escapeHtml(t('Watching a scenario does not solve the exercise. Reach the goal with your own changes.'))}" data-reached-anyway="${escapeHtml(t('Not solved: this run reaches the goal even without your changes. Start from a scenario that does not.'))}" data-against-rules="${escapeHtml(t('Not solved: this run reaches the goal with a change that the exercise does not allow.'))}" data-with-bug="${escapeHtml(t('Not solved: this run has a bug in the protocol. Remove the bug, and reach the goal with your own changes.'))}" data-reported-to="${escapeHtml(t('Your answers and solved exercises are sent to:'))}" data-not-reported="${escapeHtml(t('The course platform does not hear of your progress:'))}">
 ${renderContent()}
     </main>`
   return renderSitePage({
@@ -110,7 +110,7 @@ function renderContents({ language }: CoursePage, sources: ReadonlyMap<string, s
       title: titleOf(source),
       text: labs.map(lab => t(labTitleOf(lab))).join('\u00a0· '),
       lab: picturedLabs[name] ?? labs[0],
-      taskCount: source.match(/ data-(answer|goal)=/g)!.length,
+      taskCount: source.match(/<swarm-question\s| data-goal=/g)!.length,
     }
   })
   const link = (name: string) => `<a href="./${name}.html">${escapeHtml(titleOf(sources.get(name)!))}</a>`

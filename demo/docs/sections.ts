@@ -104,6 +104,8 @@ export const docsSections: readonly DocsSection[] = [
   {
     title: 'Elements: explainers',
     slugs: [
+      'swarm-question',
+      'swarm-choice',
       'swarm-consistency',
       'swarm-transactions',
       'swarm-availability',

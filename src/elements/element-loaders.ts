@@ -27,6 +27,8 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
     import('./calculators/availability/swarm-availability.ts').then(module => module.SwarmAvailability),
   'swarm-shard-keys': () =>
     import('./calculators/shard-keys/swarm-shard-keys.ts').then(module => module.SwarmShardKeys),
+  'swarm-question': () => import('./question/swarm-question.ts').then(module => module.SwarmQuestion),
+  'swarm-choice': () => import('./question/swarm-choice.ts').then(module => module.SwarmChoice),
   'swarm-event-log': () => import('./lab/event-log/swarm-event-log.ts').then(module => module.SwarmEventLog),
   'swarm-live-cluster': () =>
     import('./lab/live-cluster/swarm-live-cluster.ts').then(module => module.SwarmLiveCluster),

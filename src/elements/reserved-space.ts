@@ -14,6 +14,11 @@ export const reservedSpaceCss = `
 :where(:is(${others}):is([slide], ${slideSelector} *)) { max-block-size: 540px; overflow: auto }
 :where(:is(swarm-lab, ${framed}, ${others}):not(:defined, [hidden])) { display: block; min-block-size: 480px }
 :where(swarm-inspector:not(:defined, [hidden])) { display: block; min-block-size: 448px }
+:where(swarm-question:not(:defined, [hidden])) { display: block; margin-block: 1em; padding: 13px 17px 67px; font: 700 medium / 1.5 system-ui }
+:where(swarm-question:not(:defined, :has(swarm-choice))) { padding-block-end: 121px }
+:where(swarm-choice:not(:defined)) { display: block; margin-block-start: 10px; padding: 10px 13px 10px 37px }
+swarm-question:not(:defined) > p { margin: 0 }
+swarm-question [slot=explanation] { display: var(--swarm-explanation-display, none); font-weight: 400 }
 :where(swarm-lab:not(:defined, [compact], ${framed})) { min-block-size: 704px }
 :where(:is(${framed}):not(:defined))::before {
   content: '';

@@ -1,6 +1,7 @@
 // Performs an element's actions by name, for a `<button commandfor command>` and for the host of an iframe.
 
 import { msg } from '../../engine/core/text.ts'
+import type { Translator } from '../../locales/translator.ts'
 import { type Action, checkParameters, SettingError } from '../../services/activities/definition.ts'
 import { isElementName, loadElement } from '../element-loaders.ts'
 import { dispatchError, likelyMeant, messageOf, suggestionFor, translatorOf } from './author-errors.ts'
@@ -21,6 +22,12 @@ export async function performCommand(element: Element, command: string, value?: 
     element,
     isObject ? value : withValue(name, action, {}, value ?? undefined),
   )
+}
+
+/** Rejects if the element has no such command, or if `value` does not suit it. */
+export async function checkCommand(element: Element, command: string, value?: string): Promise<void> {
+  const { name, action } = await actionOf(element, command)
+  checkParameters(name, action, withValue(name, action, {}, value))
 }
 
 /** Styles a button that the page has left unstyled, and reports its mistakes before anyone presses it. */
@@ -99,6 +106,9 @@ function countRunning(button: HTMLButtonElement, change: number): void {
   button.ariaBusy = count > 0 ? 'true' : null
 }
 
+export const describeError = (error: unknown, t: Translator): string =>
+  error instanceof SettingError ? t(error.text) : (error as Error).message
+
 async function showError(
   button: HTMLButtonElement,
   source: Element,
@@ -106,7 +116,7 @@ async function showError(
   isMistake: boolean,
 ): Promise<void> {
   const t = await translatorOf(button)
-  const text = error instanceof SettingError ? t(error.text) : (error as Error).message
+  const text = describeError(error, t)
   removeMessage(button)
   const message = messageOf(text, 'span')
   messages.set(button, { message, isMistake })

@@ -21,6 +21,7 @@ export function elementTypes(): string {
 import type { ClassroomEventMap } from './classroom/events.ts'
 import type { DocumentEventMap } from './documents/events.ts'
 import type { LabEventMap } from './lab/events.ts'
+import type { QuestionEventMap } from './question/events.ts'
 import type { RoomEventMap } from './room/events.ts'
 
 export type { LabSession } from '../lab/interactive/session.ts'
@@ -35,7 +36,7 @@ ${elements.flatMap(({ tagName }) => activityApiOf(tagName).events.map(({ name, t
 }
 
 /** The events of all elements, by name. */
-export type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & ActivityEventMap
+export type SwarmEventMap = Omit<LabEventMap, keyof RoomEventMap> & DocumentEventMap & RoomEventMap & ClassroomEventMap & QuestionEventMap & ActivityEventMap
 
 ${elements.map(interfaceOf).join('\n\n')}
 

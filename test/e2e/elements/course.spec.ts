@@ -119,14 +119,15 @@ test.describe('opened by a course platform', () => {
       activity_id: 'https://school.example/consensus',
     })
     await page.goto(`${pages.origin}demo/course/en/consensus.html?${launch}`)
-    const question = page.locator('[data-answer="#trip?moment=two-decisions"]')
+    const question = page.locator('swarm-question[name=two-decisions]')
     await question.scrollIntoViewIfNeeded()
-    await expect(question.locator('> p')).toBeHidden()
+    await expect(question.locator('[slot=explanation]')).toBeHidden()
     const notice = 'Your answers and solved exercises are sent to: platform.example'
     await expect(page.locator('main > :first-child')).toHaveText(notice)
     await expect(question.locator('+ p')).toHaveText(notice)
     await question.getByRole('radio').first().check()
-    await expect(question.locator('> p')).toBeVisible()
+    await question.getByRole('button', { name: 'Check' }).click()
+    await expect(question.locator('[slot=explanation]')).toBeVisible()
     await expect(page.locator('#trip .caption')).toContainText('are now chosen, which violates agreement.')
 
     await page.locator('#workshop').scrollIntoViewIfNeeded()
@@ -239,5 +240,5 @@ test('a chapter is printed with all of its diagrams and answers', async ({ page 
   await expect(page.locator('swarm-lab')).toHaveCount(5)
   for (const lab of await page.locator('swarm-lab').all()) await expect(lab.locator('swarm-diagram')).toBeVisible()
   await expect(page.getByText('Availability is 99.147%')).toBeVisible()
-  await expect(page.locator('[data-answer] > p').last()).toBeVisible()
+  await expect(page.locator('swarm-question [slot=explanation]').last()).toBeVisible()
 })

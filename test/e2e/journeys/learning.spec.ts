@@ -125,12 +125,13 @@ test('switch to Spanish and stay in it from page to page @ci', async ({ newTab }
 test('read a chapter of the course, answer a question, and find the progress saved', async ({ newTab }) => {
   const page = await newTab('Course')
   await page.getByRole('link', { name: 'Consensus' }).click()
-  const question = page.locator('[data-answer="#trip?moment=two-decisions"]')
+  const question = page.locator('swarm-question[name=two-decisions]')
   await page.getByRole('navigation', { name: 'On this page' }).getByRole('link', { name: 'Summary' }).click()
   await expect(page.getByRole('heading', { name: 'Summary' })).toBeInViewport()
   const answer = question.getByRole('radio').first()
   await answer.press('Space')
-  await expect(question.locator('> p')).toBeVisible()
+  await question.getByRole('button', { name: 'Check' }).click()
+  await expect(question.locator('[slot=explanation]')).toBeVisible()
   await expect(page.locator('#trip .caption')).toContainText('are now chosen, which violates agreement.')
 
   await switchLanguage(page, 'Español')

@@ -41,24 +41,31 @@ function outlineOf(source: string): string[] {
   const blocks = tokens.flatMap(({ type, tag, content, attrs }) =>
     type === 'inline' ? [] : type === 'html_block' ? tagsIn(content) : [`${type} ${tag} ${attrs?.join(' ') ?? ''}`],
   )
-  const links = tokens.flatMap(({ children }) => children ?? []).flatMap(token => token.attrGet('href') ?? [])
-  return [...blocks, ...links.map(String).sort()]
+  const inline = tokens.flatMap(({ children }) => children ?? [])
+  const choices = inline.map(({ content }) => content).filter(content => content.startsWith('<swarm-choice'))
+  const links = inline.flatMap(token => token.attrGet('href') ?? [])
+  return [...blocks, ...choices, ...links.map(String).sort()]
 }
 
 const tagsIn = (html: string): string[] => html.match(/<\/?[a-z][^>]*>/g) ?? []
+
+const questionsIn = (source: string): string[] => source.match(/<swarm-question\s.+?<\/swarm-question>/gs) ?? []
 
 const attributesIn = (tag: string): Record<string, string> =>
   Object.fromEntries([...tag.matchAll(/([\w-]+)=(?:"([^"]*)"|'([^']*)')/g)].map(([, name, a, b]) => [name, a ?? b]))
 
 test('detects a translation with a missing link or a different answer', () => {
-  expect(outlineOf('- [x] Yes\n- [ ] [No](#lab?seed=2)')).toEqual(outlineOf('- [x] Sí\n- [ ] [No](#lab?seed=2)'))
-  expect(outlineOf('- [x] Yes\n- [ ] No')).not.toEqual(outlineOf('- [ ] Sí\n- [x] No'))
+  const choice = (text: string, attribute = '') => outlineOf(`<swarm-choice${attribute}>${text}</swarm-choice>`)
+  expect(choice('[Yes](#lab?seed=2)', ' correct')).toEqual(choice('[Sí](#lab?seed=2)', ' correct'))
+  expect(choice('Yes', ' correct')).not.toEqual(choice('Sí'))
   expect(outlineOf('[No](#lab?seed=2)')).not.toEqual(outlineOf('No'))
 })
 
 test('the position of an option does not give the answer away', () => {
-  const questions = chapterNames.flatMap(name => sourceOf('en', name).match(/(^- \[[ x]\] .+\n)+/gm) ?? [])
-  const positions = questions.map(options => options.split('\n').findIndex(line => line.startsWith('- [x]')))
+  const questions = chapterNames.flatMap(name => questionsIn(sourceOf('en', name)))
+  const positions = questions
+    .filter(question => question.includes('<swarm-choice') && !/^[^>]*\sfor=/.test(question))
+    .map(question => question.match(/<swarm-choice[^>]*>/g)!.findIndex(tag => /\scorrect\b/.test(tag)))
   expect(positions).not.toContain(-1)
   for (const position of [0, 1, 2]) {
     expect(positions.filter(right => right === position).length / positions.length).toBeGreaterThan(0.25)
@@ -79,11 +86,20 @@ describe.each(chapterNames)('%s', name => {
   const tags = tagsIn(source).map(tag => ({ tag, ...attributesIn(tag) }) as Record<string, string>)
   const labs = new Map(tags.filter(({ tag }) => tag!.startsWith('<swarm-lab')).map(lab => [lab.id, lab]))
   const links = outlineOf(source).filter(line => line.startsWith('#'))
-  const answers = tags.flatMap(tag => tag['data-answer'] ?? [])
+  const answers = tags.flatMap(tag => tag['data-moment'] ?? [])
 
   test.each(languages)('has the same outline in every language: %s', language => {
     const translated = sourceOf(language, name).replaceAll(`?lang=${language}&`, '?lang=en&')
     expect(outlineOf(translated)).toEqual(outlineOf(source))
+  })
+
+  test('saves each question and exercise under a key of its own', () => {
+    const names = questionsIn(source).map(question => attributesIn(tagsIn(question)[0]!).name)
+    const keys = tags.filter(tag => 'data-goal' in tag || 'data-earlier-key' in tag)
+    for (const list of [names, keys.map(tag => tag['data-key'] ?? tag['data-earlier-key'])]) {
+      expect(list).not.toContain(undefined)
+      expect(list).toEqual([...new Set(list)])
+    }
   })
 
   test('embeds every lab of its topic', () => {

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import WebSocket from 'ws'
 import { progressFormat } from '../../../demo/assignments/saved-progress.ts'
 import { SavedWork } from '../../../demo/assignments/saved-work.ts'
-import { openProgress } from '../../../demo/course/saved-progress.ts'
+import { moveEarlierAnswers, openChapterAnswers, openProgress } from '../../../demo/course/saved-progress.ts'
 import { loadEdits, openSavedEdits } from '../../../demo/playground/saved-edits.ts'
 import { defaultProjectId } from '../../../demo/playground/starters.ts'
 import { newestFirst, openDrafts } from '../../../src/elements/lab/panels/walkthrough-drafts.ts'
@@ -131,6 +131,15 @@ describe('a browser', () => {
     expect(await loadEdits(edits, 'protocol=raft')).toEqual({ 'raft/lab.ts': '// mine' })
     expect(await loadEdits(edits, defaultProjectId)).toEqual({ 'protocol.ts': '// one file' })
     expect(newestFirst(drafts)).toMatchObject([{ title: 'Split vote', link: 'v=1&protocol=raft' }])
+  })
+
+  it('hands an answer that was saved by position over to the question that was at that position', async () => {
+    const [progress, answers] = [openProgress('time'), openChapterAnswers('time')]
+    const names = new Map(Object.entries({ 0: 'lower-number-first', 1: 'written-down' }))
+    await moveEarlierAnswers(progress, answers, names)
+    expect(answers.entries()).toEqual([['lower-number-first', { answer: '3', outcome: null }]])
+    expect(progress.entries()).toEqual([['3', true]])
+    await progress.flush()
   })
 
   it('needs the migration only while it has old data', async () => {

@@ -74,6 +74,9 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   /** What a button's `command` attribute can name. */
   static actions: Readonly<Record<string, Action>>
 
+  /** What a question's `event` attribute can name. */
+  static events: ActivityDefinition['events']
+
   protected static definition: ActivityDefinition
 
   /** Gives a subclass an attribute for each of the activity's settings, and a method for each action. */
@@ -84,6 +87,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       element.addInitializer(instance => Reflect.set(instance, name, setting.default))
     }
     element.actions = publicActionsOf(definition)
+    element.events = definition.events
     for (const name of Object.keys(element.actions))
       Reflect.set(element.prototype, name, function (this: ActivityElement<any>, parameters = {}) {
         return this.#perform(name, parameters)
