@@ -9,7 +9,7 @@ import { slideSelector } from './shared/surroundings.ts'
 export type { LabSession } from '../lab/interactive/session.ts'
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
-export type { ViolatedProperty } from './lab/events.ts'
+export type { LabStep, ViolatedProperty } from './lab/events.ts'
 export type { RoomStatus } from './room/events.ts'
 export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 

@@ -36,6 +36,20 @@ export interface ViolatedProperty {
   readonly evidence: string
 }
 
+/** A step on the player's track. */
+export interface LabStep {
+  /** The ID of a key moment, as in `seek`. Null for other steps. */
+  readonly id: string | null
+  /** `moment` is written into the scenario or a walkthrough, and `fault` comes from the script or another participant. */
+  readonly type: 'setup' | 'moment' | 'action' | 'fault' | 'reached' | 'violation' | 'outcome'
+  /** The label on the track, in the reader's language. */
+  readonly title: string
+  /** The caption, as plain text in the reader's language. */
+  readonly caption: string
+  /** The time in the run. */
+  readonly atMs: number
+}
+
 /** Fired when the lab joins a live cluster. `session` holds the live run, and `attributes` describes its setup. */
 export class LiveSessionOpenedEvent extends CustomEvent<OpenedSession> {
   constructor(opened: OpenedSession) {
@@ -55,6 +69,7 @@ export interface LabEventMap {
   'swarm-run': RunChangedEvent
   readonly 'swarm-error': CustomEvent<{ readonly message: string }>
   'swarm-property': PropertyViolatedEvent
+  'swarm-step': CustomEvent<LabStep>
   'swarm-live': LiveSessionOpenedEvent
   'swarm-link': LiveLinkEvent
 }

@@ -26,6 +26,7 @@ export const labStyles = css`
   h2 { font-size: var(--title); line-height: 1.15; letter-spacing: -0.02em; overflow-wrap: anywhere; }
   .description { flex-basis: 100%; min-block-size: 1lh; margin-block-end: var(--space-1); padding-inline-end: calc(100% - 64rem); color: var(--quiet); }
   header > button, .controls > button, .try-it button { padding: 0 calc(1.5 * var(--space-2)); border-color: var(--field); border-radius: var(--radius-control); font-size: var(--control); font-weight: 600; }
+  header > button[hidden] { display: none; }
   .run-on { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--space-2); font-size: var(--small); color: var(--quiet); }
   .run-on > div { display: flex; padding: 3px; border-radius: var(--radius-surface); background: var(--raised); }
   .run-on button { padding: 0 calc(1.5 * var(--space-2)); border-color: transparent; border-radius: var(--radius-control); background: none; font-weight: 600; }
@@ -79,6 +80,7 @@ export const labStyles = css`
   .reserved { visibility: hidden; }
   .sentences small { display: block; color: var(--quiet); font-size: var(--small); }
   .caption.past .sentences { color: var(--quiet); }
+  ::slotted([slot='caption']) { margin: 0; color: var(--quiet); text-align: center; }
 
   .player { display: flex; flex-wrap: wrap; align-items: start; gap: 0 var(--space-2); --rail: calc(24 * var(--px)); }
   .controls { display: flex; flex-wrap: wrap; gap: 0 var(--space-2); }
@@ -147,7 +149,7 @@ export const labStyles = css`
   @media (height < 49rem) { .caption { font-size: var(--text); } .description { font-size: var(--control); } }
   @media (pointer: coarse) { .player { --rail: calc(44 * var(--px)); } }
 
-  :host([compact]) :is(header, slot, .settings, .try-it, footer) { display: none; }
+  :host([compact]) :is(header, slot:not([name]), .settings, .try-it, footer) { display: none; }
   :host(:is([compact], :fullscreen)) .stage { row-gap: var(--space-3); padding: 0; border: 0; background: none; box-shadow: none; }
   :host([compact]) .caption { font-size: var(--text); }
   /* On a slide, the lab has the frame of an activity. The diagram is scaled down to fit; see diagram-height.ts. */

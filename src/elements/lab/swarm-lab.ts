@@ -17,6 +17,7 @@ import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { englishLabTexts } from '../../lab/texts.ts'
 import { isPresented, walkthroughOf } from '../../lab/walkthrough.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { LabActionName, labActions } from '../../services/activities/lab-actions.ts'
 import { onPageLinkChange, pageLinkFields } from '../../services/page/page-link.ts'
 import { loadText, saveText } from '../../services/page/web-storage.ts'
 import { loadElement } from '../element-loaders.ts'
@@ -28,18 +29,25 @@ import { VisibilityController } from '../shared/visibility-controller.ts'
 import type { MutantRequestEvent } from './code/events.ts'
 import { LabOverview } from './diagram-and-player.ts'
 import { LabErrorEvent, LiveLinkEvent, RunChangedEvent } from './events.ts'
+import type { LabPanels } from './panels/panels.ts'
 import { PlaybackController } from './playback/controller.ts'
 import { type LivePlace, livePlaceOf, renderRunOnSwitch } from './run-on-switch.ts'
 import { renderBackendBadge, renderScenarioChoice } from './scenario-choice.ts'
 import { openFromAttributes } from './session/open-from-attributes.ts'
+import type { RunSource } from './session/open-from-share-link-or-trace.ts'
 import type { Opening } from './session/opening-position.ts'
 import { renderBreadcrumb } from './site-links.ts'
 import { revealAboveBar } from './sticky-bar.ts'
 import { labStyles } from './styles.ts'
-import { type LabLink, UrlHashController } from './url-hash-controller.ts'
+import { UrlHashController } from './url-hash-controller.ts'
 import { selectionOf } from './view/selection.ts'
 import { SessionProvider } from './view/session-provider.ts'
 import { LabTextsController } from './view/texts-controller.ts'
+
+const actionNames: readonly LabActionName[] = [
+  ...(['play', 'pause', 'step', 'stepBack', 'seek', 'request', 'set', 'reset'] as const),
+  ...(['crash', 'restart', 'disconnect', 'reconnect', 'partition', 'cut', 'delay', 'drop', 'heal'] as const),
+]
 
 /**
  * Runs a distributed protocol in the page, with a diagram, playback controls and fault injection.
@@ -47,10 +55,12 @@ import { LabTextsController } from './view/texts-controller.ts'
  * @tag swarm-lab
  * @fires {CustomEvent} swarm-run - The lab opened a run. `detail.session` holds it.
  * @fires {CustomEvent} swarm-error - An attribute, link or trace file is invalid. `detail.message` explains the problem.
+ * @fires {CustomEvent<LabStep>} swarm-step - The lab reached a step on its track. `detail` has the step's `id`, `type`, `title`, `caption` and `atMs`.
  * @fires {CustomEvent} swarm-property - A property became violated at the current position. `detail` has its `id` and the `evidence`.
  * @fires {CustomEvent} swarm-live - The lab joined a run on real peers. `detail.session` holds that run.
  * @fires {CustomEvent} swarm-link - The link to the live run changed. `detail.link` holds it, or null after leaving the run.
  * @slot - Additional content, such as views of the run.
+ * @slot caption - Your own caption, below the player.
  * @csspart action
  * @csspart backend
  * @csspart branches
@@ -82,6 +92,7 @@ export class SwarmLab extends LitElement {
     mutant: { type: String, reflect: true },
     hasRandomFaults: { type: Boolean, attribute: 'random-faults', reflect: true },
     options: { type: String, reflect: true },
+    moment: { type: String },
     state: { type: String },
     runOn: { type: String, attribute: 'run-on', reflect: true },
     room: { type: String, reflect: true },
@@ -92,6 +103,8 @@ export class SwarmLab extends LitElement {
     keys: { type: String },
     links: { type: String, reflect: true },
     compact: { type: Boolean, reflect: true },
+    noEmbed: { type: Boolean, attribute: 'no-embed' },
+    loading: { type: String },
     slide: { type: Boolean, reflect: true },
     isFollowing: { attribute: false },
     isExpanded: { state: true },
@@ -99,6 +112,18 @@ export class SwarmLab extends LitElement {
     lab: { attribute: false },
     session: { state: true },
     error: { state: true },
+  }
+
+  /** What a button's `command` attribute can name. It is a promise, since the first paint does not need the declarations. */
+  static get actions(): Promise<typeof labActions> {
+    return import('../../services/activities/lab-actions.ts').then(({ labActions }) => labActions)
+  }
+
+  static {
+    for (const name of actionNames)
+      Reflect.set(SwarmLab.prototype, name, async function (this: SwarmLab, parameters = {}) {
+        return await (await this.#actions.load()).perform(name, parameters)
+      })
   }
 
   /** The name of a built-in or registered lab, such as `raft`. */
@@ -115,6 +140,8 @@ export class SwarmLab extends LitElement {
   declare hasRandomFaults: boolean
   /** Protocol options as a JSON object. */
   declare options: string | null
+  /** The ID or title of the key moment at which the lab opens. It also selects the scenario that has this moment. */
+  declare moment: string | null
   /** A saved run and position, as generated by "Share or embed". It takes precedence over the other run settings. */
   declare state: string | null
   /** Set to `tabs` or `devices` to start on real peers, or to `off` to hide the "Run on" switch. Defaults to the simulator. */
@@ -135,6 +162,10 @@ export class SwarmLab extends LitElement {
   declare links: string | null
   /** Shows only the diagram, caption and player. The lab opens at the scenario's most important moment. */
   declare compact: boolean
+  /** Hides the "Share or embed" button. */
+  declare noEmbed: boolean
+  /** Set to `eager` to load the lab immediately, instead of when it scrolls into view. */
+  declare loading: string | null
   /** Fits the lab into a frame that is 540 px high, with its panels one click away. In reveal.js and Marp, this is automatic. */
   declare slide: boolean
   /** On a slide, the reader has asked for all the controls, which scroll inside the frame. */
@@ -169,6 +200,21 @@ export class SwarmLab extends LitElement {
     const { Comparison } = await import('./comparison/comparison.ts')
     return new Comparison(this, why => void (this.error = why))
   })
+  readonly #actions = new Lazy(async () => {
+    const { ActionPerformer } = await import('./actions/performer.ts')
+    return new ActionPerformer(this, {
+      load: () => this.#load(),
+      isAwaitingLiveRun: () => this.#isAwaitingLiveRun,
+      start: () => this.#start,
+      error: () => this.error,
+      open: start => {
+        this.#challenge = null
+        return this.#open(start)
+      },
+      challenge: () => this.#challenge,
+      language: this.#language,
+    })
+  })
   readonly #sessionProvider = new SessionProvider(this)
   #shownKey = ''
   #challenge: Challenge | null = null
@@ -177,6 +223,14 @@ export class SwarmLab extends LitElement {
   /** Where the next run opens, if the reader's change asks for a certain place. */
   #opening: Opening | undefined
   #openedState: string | null = null
+  #openedMoment: string | null = null
+  /** The run that the page asked for, before the reader or a link changed it. */
+  #start: RunSource = { protocol: '', attributes: {}, link: null }
+  #isChangedByReader = false
+  /** Settles when the latest run is open or has failed to open. */
+  #opened: Promise<void> = Promise.resolve()
+  /** An action needs the run, even if the lab is off screen. */
+  #isSteered = false
   /** Hides the simulation until the live run appears, or the reader would mistake it for their cluster. */
   #isAwaitingLiveRun = false
   /** Only a live run that the reader has asked for may scroll the page. */
@@ -191,7 +245,8 @@ export class SwarmLab extends LitElement {
     this.protocol = ''
     this.scenario = this.seed = this.nodes = this.mutant = this.options = this.state = null
     this.heading = this.runOn = this.room = this.password = this.relays = this.meet = this.keys = this.beside = null
-    this.links = null
+    this.links = this.loading = this.moment = null
+    this.noEmbed = false
     this.hasRandomFaults = this.compact = this.slide = this.isExpanded = this.isFollowing = false
     this.lab = this.session = this.error = null
     this.addEventListener('swarm-mutant-request', event => {
@@ -231,29 +286,56 @@ export class SwarmLab extends LitElement {
     }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     // A slide has to be ready when the presenter gets to it, and when the deck is printed.
-    const isEager = this.slide || this.#isLinkedToLiveRun || this.getAttribute('loading') === 'eager'
+    const isEager = this.slide || this.#isLinkedToLiveRun || this.#isSteered || this.loading === 'eager'
     if (!this.#visibility.isVisible && !isEager) return
     void loadElement('swarm-diagram') // in parallel with the lab
-    const link = this.#takeLink()
-    const attributesKey = this.#attributesKey
-    if (link !== null) {
-      this.#shownKey = attributesKey
-      void this.openSession(
-        import('./session/open-from-share-link-or-trace.ts').then(({ openFromShareLink, openFromTextLink }) =>
-          link.type === 'share' ? openFromShareLink(link.fields) : openFromTextLink(link.fields, this.protocol),
-        ),
-      ).then(() => link.fields !== this.state && this.#urlHash.scrollToLab()) // The elements above it may have grown.
-    } else if (attributesKey !== this.#shownKey) {
-      this.#shownKey = attributesKey
-      void this.#openFromAttributes(attributesKey)
-    }
+    const source = { protocol: this.protocol, attributes: this.#attributes, link: this.#takeAttributeLink() }
+    const isChanged = source.link !== null || this.#attributesKey !== this.#shownKey
+    if (isChanged && !this.#isChangedByReader) this.#start = source
+    this.#isChangedByReader = false
+    // A link in the URL takes precedence over the attributes. The elements above the lab may grow while it opens.
+    const link = this.#urlHash.takeLink()
+    if (link !== null) void this.#open({ ...source, link }).then(() => this.#urlHash.scrollToLab())
+    else if (isChanged) void this.#open(source)
   }
 
-  /** A link in the URL takes precedence over the `state` attribute. Each is opened once. */
-  #takeLink(): LabLink | null {
-    const fields = this.state === this.#openedState ? null : this.state
+  /** Each value of `state` or `moment` is opened once. */
+  #takeAttributeLink(): RunSource['link'] {
+    const state = this.state === this.#openedState ? null : this.state
+    const moment = this.moment === this.#openedMoment ? null : this.moment
     this.#openedState = this.state
-    return this.#urlHash.takeLink() ?? (fields ? { type: 'share', fields } : null)
+    this.#openedMoment = this.moment
+    if (state) return { type: 'share', fields: state }
+    return moment ? { type: 'moment', moment } : null
+  }
+
+  #open({ protocol, attributes, link }: RunSource): Promise<void> {
+    // Assigning a seed that a script has set as a number would turn it into text.
+    if (JSON.stringify([protocol, attributes]) !== this.#attributesKey) Object.assign(this, attributes, { protocol })
+    this.#shownKey = this.#attributesKey
+    this.#opened =
+      link === null
+        ? this.#openFromAttributes(this.#shownKey)
+        : this.openSession(
+            import('./session/open-from-share-link-or-trace.ts').then(({ openFromLink }) =>
+              openFromLink(link, protocol, attributes, this.#language.code),
+            ),
+          )
+    return this.#opened
+  }
+
+  /** Resolves when no run is being opened, and rejects if there is none to show. */
+  async #load(): Promise<LabPanels> {
+    this.#isSteered = true
+    this.requestUpdate()
+    await this.updateComplete
+    const panels = await this.#panels.load()
+    for (let awaited = null; awaited !== this.#opened || this.isUpdatePending; await this.updateComplete) {
+      awaited = this.#opened
+      await awaited
+    }
+    if (this.session === null) throw new Error(this.error ?? '')
+    return panels
   }
 
   get #hasSwitch(): boolean {
@@ -383,6 +465,7 @@ export class SwarmLab extends LitElement {
 
   #changeAttributes(change: LabAttributes, challenge: Challenge | null, opening?: Opening): void {
     this.#opening = opening
+    this.#isChangedByReader = true
     Object.assign(this, change.mutant === null ? this.#beforeMutant?.attributes : {}, change)
     this.#challenge = challenge
     this.#shownKey = '' // restarts even if no attribute changed
@@ -395,7 +478,10 @@ export class SwarmLab extends LitElement {
 
   protected override updated(changed: PropertyValues): void {
     if (changed.has('error') && this.error !== null) this.dispatchEvent(new LabErrorEvent(this.error))
-    if (this.session !== null) this.#panels.value?.afterUpdate(this.session)
+    const panels = this.#panels.value
+    const labTexts = this.#labTexts.texts
+    if (this.session !== null && labTexts !== null)
+      panels?.afterUpdate(this.session, { labTexts, t: this.#language.t, runCaptions: panels.runCaptions })
   }
 
   protected override render(): TemplateResult {
@@ -412,7 +498,7 @@ export class SwarmLab extends LitElement {
         ${this.#hasSwitch ? renderRunOnSwitch(livePlaceOf(this.runOn), t, place => this.#runOn(place)) : nothing}
         <button type="button" id="section-captions" ?disabled=${!(session?.run instanceof SimulatedRun)}
           @click=${() => this.#panels.load().then(panels => panels.openCaptions())}>${t('Add captions')}</button>
-        <button type="button" id="section-share" aria-haspopup="dialog" ?disabled=${session === null}
+        <button type="button" id="section-share" aria-haspopup="dialog" ?hidden=${this.noEmbed} ?disabled=${session === null}
           @click=${() => this.#panels.load().then(panels => panels.openShareDialog())}>${t('Share or embed')}</button>
         ${isFitted ? nothing : this.#renderFitSwitch(t)}
         <p class="description">${introduction?.setup}</p>
@@ -478,6 +564,7 @@ export class SwarmLab extends LitElement {
             ${panels?.renderRestartNotice(shown)} ${this.#isFitted ? this.#renderFitSwitch(t) : nothing}
           </div>
           ${comparison?.renderTitle(overview)} ${this.#overview.render(overview)} ${comparison?.render(overview, this.#attributes)}
+          <slot name="caption"></slot>
           <div class="try-it">${compact ? nothing : panels?.renderTryIt(shown)}</div>
         </div>
         <div class="side">${panels?.renderLiveCluster(shown)} ${compact ? nothing : panels?.renderSide(shown)}</div>

@@ -62,7 +62,8 @@ export async function pressButton(button: HTMLButtonElement, target: Element | n
 
 async function actionOf(element: Element, command: string): Promise<{ name: string; action: Action }> {
   if (isElementName(element.localName)) await loadElement(element.localName)
-  const { actions = {} } = element.constructor as { readonly actions?: Readonly<Record<string, Action>> }
+  // An element may load its declarations lazily.
+  const actions: Readonly<Record<string, Action>> = (await Reflect.get(element.constructor, 'actions')) ?? {}
   const bare = command.replace(/^--/, '')
   const [name, action] = Object.entries(actions).find(([name]) => name === bare || kebabCase(name) === bare) ?? []
   if (name !== undefined && action !== undefined) return { name, action }

@@ -1,7 +1,8 @@
-// Injects the user's faults into a session, and finds the faults that make a node a traitor.
+// Injects the user's faults into a session, and finds the faults that isolate a node or make it a traitor.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
+import { isLinkCut, linkKey } from '../../engine/faults/network-conditions.ts'
 import type { Lab } from '../define-lab.ts'
 import type { LabSession } from './session.ts'
 
@@ -18,6 +19,28 @@ export function injectFaults(session: LabSession, { faults, isFromStart }: Fault
   const isDone = faults.every(fault => session.perform({ type: 'fault', fault }))
   if (isFromStart) session.play(atMs)
   return isDone
+}
+
+const linksOf = (node: PeerId) => [
+  { from: node, to: null },
+  { from: null, to: node },
+]
+
+export function isIsolated({ history, position, members }: LabSession, node: PeerId): boolean {
+  const conditions = history.networkConditionsAt(position)
+  const isCutOff = (other: PeerId) => isLinkCut(conditions, node, other) && isLinkCut(conditions, other, node)
+  return members.length > 1 && members.every(other => other === node || isCutOff(other))
+}
+
+export const isolationFaults = (node: PeerId): readonly Fault[] => linksOf(node).map(link => ({ type: 'cut', ...link }))
+
+/** If anything but `isolationFaults` has cut the node off, such as a partition, this heals the whole network. */
+export function reconnectionFaults({ history, position }: LabSession, node: PeerId): readonly Fault[] {
+  const { cuts, groups } = history.networkConditionsAt(position)
+  const links = linksOf(node)
+  return groups === null && links.every(({ from, to }) => cuts.has(linkKey(from, to)))
+    ? links.map(link => ({ type: 'mend', ...link }))
+    : [{ type: 'heal' }]
 }
 
 /**

@@ -35,14 +35,13 @@ const actionsByRun = new WeakMap<LabSession['run'], readonly MainAction[]>()
 
 /** The lab's actions for the variant of the protocol that is running. */
 export function mainActionsOf({ lab, run }: LabSession): readonly MainAction[] {
-  const actions =
-    actionsByRun.get(run) ??
-    (lab.mainActions ?? []).filter(
-      ({ appliesTo }) => appliesTo?.(protocolOptionsOf(lab, run.header), run.header.scenario) ?? true,
-    )
+  const actions = actionsByRun.get(run) ?? (lab.mainActions ?? []).filter(action => appliesToRun(action, run))
   actionsByRun.set(run, actions)
   return actions
 }
+
+export const appliesToRun = ({ appliesTo }: MainAction, run: LabSession['run']): boolean =>
+  appliesTo?.(protocolOptionsOf(run.lab, run.header), run.header.scenario) ?? true
 
 /** The fault that undoes a toggle which is in effect. Otherwise null. */
 export function undoingFaultOf(

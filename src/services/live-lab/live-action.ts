@@ -4,7 +4,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import {
   type ActionResult,
-  mainActionsOf,
+  appliesToRun,
   performMainAction,
   targetsOf,
   undoingFaultOf,
@@ -43,7 +43,7 @@ export async function performLiveAction(
   if (isUndoing(action, live.session) || ('fault' in action && action.fault === 'restart'))
     return await performAndReport(live, action, options)
 
-  while (live.session.isLive && mainActionsOf(live.session).includes(action)) {
+  while (live.session.isLive && appliesToRun(action, live.session.run)) {
     const { session } = live
     const isReady = () =>
       !live.isRunEnding && live.isRunUnderWay && atEnd(session, () => targetsOf(action, session).length > 0)

@@ -4,6 +4,7 @@ import type { Attribute, ClassField, ClassMethod, Event } from 'custom-elements-
 import type { Fields } from '../../engine/core/schema.ts'
 import { activities } from '../../services/activities/catalog.ts'
 import { type Action, type ActivityDefinition, type Setting, settingsIn } from '../../services/activities/definition.ts'
+import { anyValue, labActions } from '../../services/activities/lab-actions.ts'
 import { peerReference, publicActionsOf } from '../../services/activities/public-actions.ts'
 
 interface ActivityApi {
@@ -12,8 +13,9 @@ interface ActivityApi {
   readonly events: readonly Event[]
 }
 
-/** Empty unless the tag is an activity's. */
+/** Empty unless the tag is an activity's or the lab's. */
 export function activityApiOf(tagName: string | undefined): ActivityApi {
+  if (tagName === 'swarm-lab') return { attributes: [], members: methodsOf(labActions), events: [] }
   const definition: ActivityDefinition | undefined = Object.values(activities).find(
     ({ kind }) => `swarm-${kind}` === tagName,
   )
@@ -75,6 +77,7 @@ function typeOf(schema: string): string {
   if (/^(uint|\d+ to \d+)$/.test(schema)) return 'number'
   if (schema === 'text') return 'string'
   if (schema === peerReference.name) return 'string | number'
+  if (schema === anyValue.name) return 'unknown'
   if (schema === 'bool') return 'boolean'
   throw new TypeError(`An element's API cannot have a value of type "${schema}".`)
 }

@@ -25,7 +25,7 @@ import type { QuestionEventMap } from './question/events.ts'
 import type { RoomEventMap } from './room/events.ts'
 
 export type { LabSession } from '../lab/interactive/session.ts'
-export type { ViolatedProperty } from './lab/events.ts'
+export type { LabStep, ViolatedProperty } from './lab/events.ts'
 export type { RoomStatus } from './room/events.ts'
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'

@@ -120,7 +120,7 @@ const codeModules: readonly CodeModule[] = [
   // Tools and lessons read these, and must not load an activity's code with them.
   {
     name: 'activity definitions',
-    path: /^src\/services\/(activities\/(catalog|groups-setting|(.*\/)?definition)|voting\/limits)\.ts$/,
+    path: /^src\/services\/(activities\/(catalog|groups-setting|lab-actions|public-actions|(.*\/)?definition)|voting\/limits)\.ts$/,
     mayImport: ['core', 'locales'],
   },
   // It labels windows and faults, so it needs a translator.

@@ -149,7 +149,7 @@ describe.each(chapterNames)('%s', name => {
     })
 
     test('links to a run that shows the goal, but does not count', async () => {
-      const { session } = await openFromTextLink(link, protocol)
+      const { session } = await openFromTextLink(link, protocol, 'en')
       expect(session.run.header.mutant).toBeNull()
       expect(statusAtEnd(challenge, session, session.run.header.options)).toBe('reachedAnyway')
     })

@@ -137,7 +137,7 @@ export async function playSolution(
   protocol: string,
   attributes: LabAttributes,
 ): Promise<LabSession> {
-  if (solutions[title] === undefined) return (await openFromTextLink(link, protocol)).session
+  if (solutions[title] === undefined) return (await openFromTextLink(link, protocol, 'en')).session
   const { options = {}, nodes = null, act } = solutions[title]
   const session = await openFromAttributes(
     protocol,

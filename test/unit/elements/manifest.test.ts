@@ -60,7 +60,7 @@ test('every public event is documented, and every documented event exists', () =
 })
 
 test('default and inherited slots are listed', () => {
-  expect(namesOf(elementNamed('swarm-lab').slots)).toEqual([''])
+  expect(namesOf(elementNamed('swarm-lab').slots)).toEqual(['', 'caption'])
   expect(namesOf(elementNamed('swarm-editor').slots)).toEqual(['actions', 'footer', 'title'])
 })
 

@@ -4,10 +4,15 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { ByzantineAction } from '../../../engine/faults/byzantine-action.ts'
 import type { Fault } from '../../../engine/faults/fault.ts'
-import { isLinkCut, linkKey } from '../../../engine/faults/network-conditions.ts'
 import type { Attacks } from '../../../lab/define-lab.ts'
 import { protocolOptionsOf } from '../../../lab/experiment.ts'
-import { type FaultInjection, traitorFaults } from '../../../lab/interactive/inject-faults.ts'
+import {
+  type FaultInjection,
+  isIsolated,
+  isolationFaults,
+  reconnectionFaults,
+  traitorFaults,
+} from '../../../lab/interactive/inject-faults.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import { mayInjectAll } from '../../../lab/permitted-faults.ts'
@@ -63,23 +68,10 @@ function removalActions(session: LabSession, node: PeerId, t: Translator): reado
   return isAway ? [common(t('Remove from cluster'), { type: 'leave', node })] : []
 }
 
-/** Toggles a node's isolation. If a partition isolates the node, reconnecting it heals the whole network. */
-function isolationAction({ history, position, members }: LabSession, node: PeerId, t: Translator): NodeFaultAction {
-  const conditions = history.networkConditionsAt(position)
-  const links = [
-    { from: node, to: null },
-    { from: null, to: node },
-  ]
-  const isIsolated = members.every(
-    other => other === node || (isLinkCut(conditions, node, other) && isLinkCut(conditions, other, node)),
-  )
-  if (!isIsolated || members.length === 1)
-    return common(t('Isolate node'), ...links.map(link => ({ type: 'cut', ...link }) as const))
-  const { cuts, groups } = conditions
-  return groups === null && links.every(({ from, to }) => cuts.has(linkKey(from, to)))
-    ? common(t('Reconnect node'), ...links.map(link => ({ type: 'mend', ...link }) as const))
-    : common(t('Reconnect node'), { type: 'heal' })
-}
+const isolationAction = (session: LabSession, node: PeerId, t: Translator): NodeFaultAction =>
+  isIsolated(session, node)
+    ? common(t('Reconnect node'), ...reconnectionFaults(session, node))
+    : common(t('Isolate node'), ...isolationFaults(node))
 
 /** Offered only in labs about Byzantine faults, even beyond the number that the protocol tolerates. */
 function traitorActions(session: LabSession, node: PeerId, t: Translator): readonly NodeFaultAction[] {

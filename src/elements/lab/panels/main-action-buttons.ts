@@ -54,13 +54,8 @@ export class MainActionButtons {
       if (undoing === null) return formatter.t(action.label)
       return undoingLabel(undoing.type, 'node' in undoing ? (formatter.node(undoing.node) as PeerId) : null, t)
     }
-    const button = (label: string, perform: () => void) => {
-      const press = () => {
-        this.#pressedLabel = label
-        perform()
-      }
-      return html`<button type="button" @click=${press}>${label}</button>`
-    }
+    const button = (label: string, press: (label: string) => void) =>
+      html`<button type="button" @click=${() => press(label)}>${label}</button>`
     const again = () => {
       runAgain(this.#contextOf(session))
       this.#show({ session, result: true })
@@ -68,14 +63,14 @@ export class MainActionButtons {
     return html`<span class="main-actions">
       ${mainActionsOf(session)
         .filter(isAllowed)
-        .map(action => button(labelOf(action), () => this.#perform(action, session)))}
+        .map(action => button(labelOf(action), label => void this.perform(action, session, label)))}
       ${lab.isOneShot && mayRestart ? button(t('Run again'), again) : nothing}
     </span>`
   }
 
   renderOutcome(context: OutcomeContext): TemplateResult | typeof nothing {
     const { session, t } = context
-    if (session.lab.mainActions === undefined) return nothing
+    if (session.lab.mainActions === undefined && this.#latest === null) return nothing
     const result = this.#latest?.session === session ? this.#latest.result : true
     const sentences = typeof result === 'object' ? result.map(sent => describeOutcome(sent, context)?.sentence) : []
     if (result === 'pending' && session.isLive)
@@ -91,20 +86,31 @@ export class MainActionButtons {
       ${renderActionsOfOthers(this.#cluster(), context)}`
   }
 
-  #perform(action: MainAction, session: LabSession): void {
+  /** Resolves once a simulation has started the action, or once a live run has finished it. */
+  async perform(action: MainAction, session: LabSession, label: string): Promise<ActionProgress> {
+    this.#pressedLabel = label
     const cluster = this.#cluster()
     const context = this.#contextOf(session)
     const press = ++this.#pressCount
     const isRestart = 'fault' in action && action.fault === 'restart'
     const isStranded = (node: PeerId) => (session.hostOf(node)?.presence ?? 'present') !== 'present'
     this.#strandedNode = isRestart ? session.members.find(isStranded) : undefined
-    if (cluster === null || !session.isLive) return this.#show({ session, result: performMainAction(action, context) })
-    // Earlier actions carry on, but only the latest one is described.
-    void cluster.performAction(action, {
-      user: context.user,
-      onProgress: progress => press === this.#pressCount && this.#show(progress),
-      onReport: report => press === this.#pressCount && cluster.reportAction(report),
-    })
+    let latest: ActionProgress = { session, result: false }
+    const onProgress = (progress: ActionProgress) => {
+      latest = progress
+      // Earlier actions carry on, but only the latest one is described.
+      if (press === this.#pressCount) this.#show(progress)
+    }
+    // The other participants know an action only by its place among the lab's own.
+    const isReported = () => press === this.#pressCount && session.lab.mainActions?.includes(action)
+    if (cluster === null || !session.isLive) onProgress({ session, result: performMainAction(action, context) })
+    else
+      await cluster.performAction(action, {
+        user: context.user,
+        onProgress,
+        onReport: report => isReported() && cluster.reportAction(report),
+      })
+    return latest
   }
 
   #contextOf(session: LabSession): ActionContext {
@@ -121,6 +127,6 @@ export class MainActionButtons {
     progress.session.notifyListeners()
     // The reader may have opened another run while the action was waiting.
     const isShown = (this.#cluster()?.shownSession ?? progress.session) === progress.session
-    if (isShown && progress.result !== false) this.#playback.play()
+    if (isShown && progress.result !== false) this.#playback.playWhenVisible()
   }
 }

@@ -15,6 +15,7 @@ import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challe
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import { momentsOf } from '../../../lab/player-moments.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
@@ -23,7 +24,7 @@ import type { Translator } from '../../../locales/translator.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { adoptStyles, Lazy } from '../../shared/lazy-loading.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
-import type { RunCaptions } from '../caption.ts'
+import type { CaptionTexts, RunCaptions } from '../caption.ts'
 import { DiagramHeight } from '../diagram-height.ts'
 import type { SwarmLiveCluster } from '../live-cluster/swarm-live-cluster.ts'
 import type { ContextMenu } from '../network/interaction/context-menu.ts'
@@ -57,6 +58,7 @@ import { renderExperimentForm } from './run-settings-form.ts'
 import type { SectionName } from './sections.ts'
 import type { ShareDialog } from './share-dialog.ts'
 import { SidePanel } from './side-panel.ts'
+import { StepEvents } from './step-events.ts'
 import { panelsStyles } from './styles.ts'
 import { ViolatedPropertyEvents } from './violated-property-events.ts'
 import type { WalkthroughEditor } from './walkthrough-editor.ts'
@@ -86,8 +88,9 @@ export class LabPanels {
   readonly runCaptions: RunCaptions
   readonly #diagramHeight = new DiagramHeight()
   readonly #violatedPropertyEvents: ViolatedPropertyEvents
+  readonly #stepEvents: StepEvents
   readonly #pendingSetUp: PendingSetUp
-  readonly #mainActions: MainActionButtons
+  readonly mainActions: MainActionButtons
   readonly #restartNotice: RestartNotice
   #quiz: PredictionQuiz | null = null
 
@@ -112,8 +115,9 @@ export class LabPanels {
     this.#formatter = new FormatterController(host)
     this.runCaptions = createRunCaptions({ language: this.#language, lab: host })
     this.#violatedPropertyEvents = new ViolatedPropertyEvents(host)
+    this.#stepEvents = new StepEvents(host, playback)
     this.#pendingSetUp = new PendingSetUp(host)
-    this.#mainActions = new MainActionButtons(playback, () => this.#liveCluster)
+    this.mainActions = new MainActionButtons(playback, () => this.#liveCluster)
     this.#restartNotice = new RestartNotice(host)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
@@ -170,25 +174,31 @@ export class LabPanels {
   }
 
   /** Must be called after each update of the lab. */
-  afterUpdate(session: LabSession): void {
+  afterUpdate(session: LabSession, texts: CaptionTexts): void {
     this.#diagramHeight.keep(this.#query('swarm-diagram'), session)
+    this.#stepEvents.update(session, texts)
     this.#violatedPropertyEvents.update(session)
   }
 
-  /** A change keeps the reader's place in the run, so that they can see what it does to the step they are on. */
+  get formatter(): LocalizedFormatter {
+    return this.#formatter.formatter
+  }
+
   renderParameters({ session, labTexts, t, challenge }: ShownLab): TemplateResult {
-    const rerun = (change: LabAttributes) => {
-      const { run, position, atMs } = session
-      const step = keyMomentsOf(run).found.find(found => found.position === position)?.moment.name
-      const later = atMs >= (run.endMs ?? Infinity) ? 'end' : { atMs, step }
-      this.changeAttributes(session, change, challenge, position <= setupPositionOf(run) ? 'setup' : later)
-    }
-    const { formatter } = this.#formatter
-    return renderParameters({ session, labTexts, t, formatter, rerun: this.#mayRerun(session) ? rerun : null })
+    const rerun = this.mayRerun(session) ? (change: LabAttributes) => this.rerun(session, change, challenge) : null
+    return renderParameters({ session, labTexts, t, formatter: this.formatter, rerun })
+  }
+
+  /** A change keeps the reader's place in the run, so that they can see what it does to the step they are on. */
+  rerun(session: LabSession, change: LabAttributes, challenge: Challenge | null): Promise<void> {
+    const { run, position, atMs } = session
+    const step = keyMomentsOf(run).found.find(found => found.position === position)?.moment.name
+    const later = atMs >= (run.endMs ?? Infinity) ? 'end' : { atMs, step }
+    return this.changeAttributes(session, change, challenge, position <= setupPositionOf(run) ? 'setup' : later)
   }
 
   /** A recording cannot be changed, and the instructor restarts the run of a class with the classroom's controls. */
-  #mayRerun({ run, isLive }: LabSession): boolean {
+  mayRerun({ run, isLive }: LabSession): boolean {
     return run instanceof SimulatedRun || (isLive && this.#liveCluster !== null)
   }
 
@@ -214,19 +224,18 @@ export class LabPanels {
     const { t } = this.#language
     const context = { session, t, formatter: this.#formatter.formatter }
     return html`<div class="bar">
-        <b>${t('Try it')}</b> ${this.#mainActions.render(context)}
+        <b>${t('Try it')}</b> ${this.mainActions.render(context)}
         ${renderFaultSwitch(session, t, change => this.changeAttributes(session, change, null))}
         ${this.#sidePanel.renderButton('faults', t)} ${this.#renderPlayButton(session, t)}
         ${place === 'tabs' && session.isLive ? html`<span class="another-tab">${this.#liveCluster?.renderAnotherTab()}</span>` : nothing}
       </div>
-      ${this.#mainActions.renderOutcome(context)}`
+      ${this.mainActions.renderOutcome(context)}`
   }
 
   /** A live run restarts with slower timers first, so the button needs a run that this page may restart. */
   #renderPlayButton(session: LabSession, t: Translator): TemplateResult | typeof nothing {
     const { lab, isLive } = session
-    if (lab.exercises === undefined || !this.#mayRerun(session) || (isLive && session.ownNode() === null))
-      return nothing
+    if (lab.exercises === undefined || !this.mayRerun(session) || (isLive && session.ownNode() === null)) return nothing
     const start = async () => {
       const panel = await this.#playTheNode.load()
       const paced = isLive ? await panel.startLive(session) : await panel.start(lab)
@@ -259,7 +268,7 @@ export class LabPanels {
       ${renderCurrentChallenge({ session, labTexts, t, current: challenge, language: this.#language.code })}
       ${this.#sidePanel.render(session, hasNetwork, t, section => this.#renderExtras(section, shown))}
       <div class="property-list" role="group" tabindex="0" aria-label=${t('Properties')}>
-        <swarm-properties .session=${session} .applyFix=${this.#mayRerun(session) ? this.#applyFix : null}></swarm-properties>
+        <swarm-properties .session=${session} .applyFix=${this.mayRerun(session) ? this.#applyFix : null}></swarm-properties>
         ${this.#renderBugButton(shown)}
       </div>`
   }
@@ -270,7 +279,7 @@ export class LabPanels {
     const mutant = lab.mutants.find(one => demonstrationOf(lab, one).scenario === run.header.scenario) ?? lab.mutants[0]
     if (mutant === undefined || !(run instanceof SimulatedRun) || run.header.mutant !== null) return nothing
     const introduce = () => {
-      this.changeAttributes(session, attributesForMutant(lab, mutant), challenge)
+      void this.changeAttributes(session, attributesForMutant(lab, mutant), challenge)
       this.#sidePanel.show('code')
     }
     return html`<button type="button" class="introduce-bug" @click=${introduce}>${t('Introduce a bug')}</button>`
@@ -280,7 +289,7 @@ export class LabPanels {
   readonly #applyFix = (property: string): void => {
     const session = this.#host.session!
     const settings = settingsOfFix(fixFor(property, session.run)!)
-    this.changeAttributes(session, attributesForSettings(session, settings), null, 'end')
+    void this.changeAttributes(session, attributesForSettings(session, settings), null, 'end')
     this.#query('.play')?.focus() // The fix button is about to disappear.
   }
 
@@ -332,11 +341,16 @@ export class LabPanels {
   }
 
   /** In a live run, a change of settings restarts the run for all participants. */
-  changeAttributes(session: LabSession, change: LabAttributes, challenge: Challenge | null, opening?: Opening): void {
+  async changeAttributes(
+    session: LabSession,
+    change: LabAttributes,
+    challenge: Challenge | null,
+    opening?: Opening,
+  ): Promise<void> {
     const backendElement = this.#liveCluster
     const kept = challenge !== null && isChangeAllowed(challenge, change) ? challenge : null
     if (!session.isLive || backendElement === null) return this.#changeAttributes(change, kept, opening)
-    void this.#pendingSetUp.propose(change, backendElement)
+    await this.#pendingSetUp.propose(change, backendElement)
   }
 
   /** Shows a live run and follows its latest event. */

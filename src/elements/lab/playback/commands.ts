@@ -41,7 +41,7 @@ export function runPlaybackCommand(
     case 'toStart':
       return void session.goTo(0)
     case 'toEnd':
-      return playToEndInSlices(session)
+      return void playToEndInSlices(session)
     case 'toViolation':
       return void session.goToViolation()
     case 'toActions':
@@ -56,11 +56,12 @@ export function runPlaybackCommand(
 }
 
 /** Plays to the end in time slices. Any command that changes the position or the branch stops it. */
-export function playToEndInSlices(session: LabSession): void {
-  const endsMs = performance.now() + sliceMs
-  if (session.playToEnd(() => performance.now() > endsMs)) return
-  const { position, branch } = session
-  requestAnimationFrame(() => {
-    if (session.position === position && session.branch.id === branch.id) playToEndInSlices(session)
-  })
+export async function playToEndInSlices(session: LabSession): Promise<void> {
+  for (;;) {
+    const endsMs = performance.now() + sliceMs
+    if (session.playToEnd(() => performance.now() > endsMs)) return
+    const { position, branch } = session
+    await new Promise(requestAnimationFrame)
+    if (session.position !== position || session.branch.id !== branch.id) return
+  }
 }

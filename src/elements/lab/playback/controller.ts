@@ -29,6 +29,7 @@ export class PlaybackController implements ReactiveController {
   #cancelFrame: (() => void) | null = null
   #lastMs = 0
   #restsForMs = 0
+  #isWaitingToBeSeen = false
 
   constructor(host: ReactiveControllerHost, session: () => LabSession | null, isVisible: () => boolean) {
     this.#host = host
@@ -39,6 +40,10 @@ export class PlaybackController implements ReactiveController {
 
   get isPlaying(): boolean {
     return this.#cancelFrame !== null
+  }
+
+  get isWaitingToBeSeen(): boolean {
+    return this.#isWaitingToBeSeen
   }
 
   /** True at the last key moment, or at the end of a run that is not fully captioned. */
@@ -53,6 +58,16 @@ export class PlaybackController implements ReactiveController {
 
   hostDisconnected(): void {
     this.pause()
+  }
+
+  hostUpdated(): void {
+    if (this.#isWaitingToBeSeen) this.playWhenVisible()
+  }
+
+  /** Keeps what happens next for a reader who has yet to scroll to the lab. A live run does not wait. */
+  playWhenVisible(): void {
+    this.#isWaitingToBeSeen = !this.#isVisible() && !this.#session()?.isLive
+    if (!this.#isWaitingToBeSeen) this.play()
   }
 
   toggle(): void {
@@ -72,6 +87,7 @@ export class PlaybackController implements ReactiveController {
   }
 
   pause(): void {
+    this.#isWaitingToBeSeen = false
     if (this.#cancelFrame === null) return
     this.#cancelFrame()
     this.#cancelFrame = null

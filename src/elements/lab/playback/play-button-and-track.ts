@@ -2,16 +2,14 @@
 // While a side panel is open, it also steps through single events.
 
 import { html, nothing, type TemplateResult } from 'lit'
-import { withNames } from '../../../diagrams/model/node-names.ts'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { isAtOutcome, momentsOf, type TrackMoment, trackMomentsOf } from '../../../lab/player-moments.ts'
-import { type CaptionTexts, textsOfMoment } from '../caption.ts'
-import { classNamesOf } from '../node-owners.ts'
+import type { CaptionTexts } from '../caption.ts'
 import { revealAboveBar } from '../sticky-bar.ts'
 import type { PlaybackController } from './controller.ts'
-import { secondsText, setupPositionOf, stepToMoment } from './steps.ts'
+import { secondsText, setupPositionOf } from './steps.ts'
+import { currentStepOf, goToNextStep, goToPreviousStep, goToStep, type Step, stepsOf, titleOfStep } from './track.ts'
 import { fractionOf, seekToFraction } from './track-scale.ts'
 
 interface PlayerOptions {
@@ -31,15 +29,9 @@ export function renderPlayer(options: PlayerOptions): TemplateResult {
   const { session, texts, language, playback } = options
   const { run, atMs } = session
   const { t } = texts
-  const moments = trackMomentsOf(run)
-  const [first] = momentsOf(run)
-  const firstTitle = first?.type === 'authored' ? textsOfMoment(first, session, texts).title : t('Setup')
-  const names = classNamesOf(session, t)
-  const titles = [firstTitle, ...moments.map(moment => withNames(textsOfMoment(moment, session, texts).title, names))]
-  const current =
-    moments.findLastIndex(({ type, position }) =>
-      type === 'outcome' ? isAtOutcome(session) : type !== 'missing' && position <= session.position,
-    ) + 1
+  const steps = stepsOf(run)
+  const titles = steps.map(step => titleOfStep(step, session, texts))
+  const current = currentStepOf(session)
   const fraction = fractionOf(session)
   const command = playback.isPlaying ? 'pause' : playback.isAtEnd ? 'replay' : 'play'
   const seek = (event: Event) => {
@@ -58,7 +50,7 @@ export function renderPlayer(options: PlayerOptions): TemplateResult {
     <div class="player-track" ${styled({ '--progress': `${100 * fraction}%` })}>
       <input type="range" min="0" max="1" step="any" .value=${`${fraction}`} aria-label=${t('Position in the run')}
         aria-valuetext="${secondsText(atMs, language)}, ${titles[current]}" @input=${seek} />
-      <ol>${[null, ...moments].map((moment, index) => renderStep(moment, titles[index]!, index - current, options))}</ol>
+      <ol>${steps.map((moment, index) => renderStep(moment, titles[index]!, index - current, options))}</ol>
     </div>
   </div>`
 }
@@ -71,16 +63,8 @@ function revealCaption({ currentTarget }: Event): void {
 /** A disabled button would lose the focus at either end of the run, so these use `aria-disabled`. */
 function renderBackAndNext({ session, texts: { t }, playback }: PlayerOptions): TemplateResult {
   const isAtSetup = session.position <= setupPositionOf(session.run)
-  const back = () => {
-    playback.pause()
-    stepToMoment(session, false)
-  }
-  const next = () => {
-    playback.pause()
-    if (!playback.isAtEnd && !stepToMoment(session, true)) playToEnd(session)
-  }
-  return html`<button type="button" class="back" part="action" aria-disabled=${isAtSetup} @click=${back}><span aria-hidden="true">‹</span> ${t('Back')}</button>
-    <button type="button" class="forward primary" part="action" aria-disabled=${playback.isAtEnd} @click=${next}>${t('Next')} <span aria-hidden="true">›</span></button>`
+  return html`<button type="button" class="back" part="action" aria-disabled=${isAtSetup} @click=${() => goToPreviousStep(session, playback)}><span aria-hidden="true">‹</span> ${t('Back')}</button>
+    <button type="button" class="forward primary" part="action" aria-disabled=${playback.isAtEnd} @click=${() => goToNextStep(session, playback)}>${t('Next')} <span aria-hidden="true">›</span></button>`
 }
 
 /** The panels show one event at a time, and many events can lie between two steps of the track. */
@@ -103,16 +87,14 @@ function renderEventStepper({ session, texts: { t }, playback }: PlayerOptions):
 
 /** `moment` is null for the setup. `distance` counts the steps from the current one. */
 function renderStep(
-  moment: TrackMoment | null,
+  moment: Step,
   title: string,
   distance: number,
   { session, texts, playback }: PlayerOptions,
 ): TemplateResult {
   const goTo = () => {
     playback.pause()
-    if (moment?.type === 'outcome') playToEnd(session)
-    else if (moment?.type !== 'missing') session.goTo(moment?.position ?? setupPositionOf(session.run))
-    else if (!session.goToKeyMoment(moment.keyMoment.name)) playToEnd(session)
+    void goToStep(session, moment)
   }
   const isMissed = moment?.type === 'missing' && moment.position < Infinity
   const label = isMissed ? `${title} (${texts.t('did not happen')})` : title
@@ -120,9 +102,6 @@ function renderStep(
   return html`<li class="${moment?.type ?? 'start'} ${state}"><button type="button" title=${label} aria-label=${isMissed ? label : nothing}
     aria-current=${distance === 0 ? 'step' : 'false'} @click=${goTo}><span>${title}</span></button></li>`
 }
-
-const playToEnd = (session: LabSession): void =>
-  void import('./commands.ts').then(({ playToEndInSlices }) => playToEndInSlices(session))
 
 const icons = {
   play: 'M7 4l13 8-13 8z',

@@ -23,6 +23,7 @@ export async function openFromAttributes(
 /** Throws `InvalidAttributeError`. */
 export async function requireLab(name: string): Promise<Lab> {
   const lab = await loadLab(name)
-  if (lab === null) throw new InvalidAttributeError('protocol', `expected one of ${labNames.join(', ')}`)
+  if (lab === null)
+    throw new InvalidAttributeError('protocol', `expected one of ${labNames.join(', ')}, got '${name.slice(0, 40)}'`)
   return lab
 }

@@ -1,6 +1,5 @@
 // Opens a session from a link, from a trace file, or by simulating a recorded run again. All input is validated.
 
-import type { Lab } from '../../../lab/define-lab.ts'
 import {
   experimentFromAttributes,
   findPlannedMoments,
@@ -22,8 +21,28 @@ import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { parseRecordedRun, traceTextLengthMax } from '../../../lab/recorded-run.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
+import { loadLabTexts } from '../../../lab/texts.ts'
 import { loadLab } from '../protocol-loaders.ts'
+import type { LabLink } from '../url-hash-controller.ts'
+import { findKeyMoment } from './find-key-moment.ts'
 import { openFromAttributes, requireLab } from './open-from-attributes.ts'
+
+/** Everything that determines a run and the position at which it opens. */
+export interface RunSource {
+  readonly protocol: string
+  readonly attributes: LabAttributes
+  readonly link: LabLink | { readonly type: 'moment'; readonly moment: string } | null
+}
+
+export function openFromLink(
+  link: NonNullable<RunSource['link']>,
+  protocol: string,
+  attributes: LabAttributes,
+  language: string,
+): Promise<OpenedSession> {
+  if (link.type === 'moment') return openAtMoment(protocol, attributes, link.moment, language)
+  return link.type === 'share' ? openFromShareLink(link.fields) : openFromTextLink(link.fields, protocol, language)
+}
 
 /** Throws an error that names the field. */
 export async function openFromShareLink(text: string): Promise<OpenedSession> {
@@ -44,24 +63,37 @@ export async function openFromShareLink(text: string): Promise<OpenedSession> {
  * Opens a link from the text around a lab, which holds either `moment=two-leaders` or attribute values. Throws an error
  * that names the invalid field.
  */
-export async function openFromTextLink(text: string, currentProtocol: string): Promise<OpenedSession> {
+export async function openFromTextLink(
+  text: string,
+  currentProtocol: string,
+  language: string,
+): Promise<OpenedSession> {
   const fields = parseLinkFields(text, ['moment', ...shareLinkParameters])
   const { protocol = currentProtocol, ...parameters } = parametersIn(fields)
-  const lab = await requireLab(protocol)
   const moment = fields.get('moment')
-  const scenario = moment === undefined ? parameters.scenario : scenarioWithMoment(lab, moment)
-  const attributes = { ...attributesIn(parameters), ...(scenario === undefined ? {} : { scenario }) }
-  const session = await openFromAttributes(protocol, attributes)
-  if (moment !== undefined && !session.goToKeyMoment(moment))
-    throw new InvalidAttributeError('moment', 'does not happen in this run')
-  return { session, attributes }
+  const attributes = attributesIn(parameters)
+  if (moment !== undefined) return await openAtMoment(protocol, attributes, moment, language)
+  return { session: await openFromAttributes(protocol, attributes), attributes }
 }
 
-function scenarioWithMoment({ scenarios }: Lab, moment: string): string {
-  const found = scenarios.find(({ keyMoments = [] }) => keyMoments.some(({ name }) => name === moment))
-  if (found !== undefined) return found.name
-  const names = scenarios.flatMap(({ keyMoments = [] }) => keyMoments.map(({ name }) => name))
-  throw new InvalidAttributeError('moment', `expected one of ${names.join(', ')}, got '${moment.slice(0, 40)}'`)
+/** Opens a run at the key moment with this ID or title, in another scenario if need be. Throws `InvalidAttributeError`. */
+export async function openAtMoment(
+  protocol: string,
+  given: LabAttributes,
+  moment: string,
+  language: string,
+): Promise<OpenedSession> {
+  const lab = await requireLab(protocol)
+  const preferred = given.scenario ? experimentFromAttributes(lab, given).scenario : undefined
+  const found = findKeyMoment(lab, moment, preferred, await loadLabTexts(lab, language))
+  if (found === undefined) {
+    const names = new Set(lab.scenarios.flatMap(({ keyMoments = [] }) => keyMoments.map(({ name }) => name)))
+    throw new InvalidAttributeError('moment', `expected one of ${[...names].join(', ')}, got '${moment.slice(0, 40)}'`)
+  }
+  const attributes = { ...given, scenario: found.scenario }
+  const session = await openFromAttributes(protocol, attributes)
+  if (!session.goToKeyMoment(found.name)) throw new InvalidAttributeError('moment', 'does not happen in this run')
+  return { session, attributes }
 }
 
 /** Throws `MalformedTraceError`, which names the line and the field. */
