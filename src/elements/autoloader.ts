@@ -26,7 +26,7 @@ function observeDocument(): void {
       else setTimeout(() => void reportIfUnknown(element), unknownAfterMs)
     }
     for (const button of document.querySelectorAll<HTMLButtonElement>(commandButtons)) {
-      if (discovered.has(button) || !targetOf(button)?.localName.startsWith('swarm-')) continue
+      if (discovered.has(button) || !isSteerable(targetOf(button))) continue
       discovered.add(button)
       void loadCommands().then(({ prepareButton }) => prepareButton(button, targetOf(button)))
     }
@@ -38,6 +38,10 @@ function observeDocument(): void {
 const commandButtons = 'button[commandfor][command^="--"]'
 const loadCommands = () => import('./shared/commands.ts')
 
+/** One of our elements, or a frame with our iframe page. */
+const isSteerable = (target: Element | null): boolean =>
+  target !== null && (isElementName(target.localName) || target.matches('iframe[src*="demo/embed.html"]'))
+
 const targetOf = (button: HTMLButtonElement): Element | null =>
   Reflect.get(button, 'commandForElement') ??
   (button.getRootNode() as Partial<Document>).getElementById?.(button.getAttribute('commandfor') ?? '') ??
@@ -48,7 +52,7 @@ function followCommandButton(event: Event): void {
   const button = event.composedPath().find(target => target instanceof HTMLButtonElement)
   if (!button?.matches(commandButtons)) return
   const target = targetOf(button)
-  if (target !== null && !isElementName(target.localName)) return
+  if (target !== null && !isSteerable(target)) return
   if (event.defaultPrevented || (button.form !== null && button.type !== 'button' && button.hasAttribute('type')))
     return
   if (button.form !== null) event.preventDefault() // A browser without invoker commands would submit the form.

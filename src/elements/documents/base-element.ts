@@ -56,6 +56,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     storageKey: { converter: textAttribute.converter, attribute: 'storage-key' },
     expectContent: { type: Boolean, attribute: 'expect-content' },
     loading: textAttribute,
+    noEmbed: { type: Boolean, attribute: 'no-embed' },
     isInviting: { state: true },
     isNameFormOpen: { state: true },
   }
@@ -86,6 +87,8 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare expectContent: boolean
   /** Set to `eager` to open and synchronize the document even while the element is not visible. */
   declare loading: string
+  /** Hides the Embed button. */
+  declare noEmbed: boolean
   declare private isInviting: boolean
   declare private isNameFormOpen: boolean
   protected readonly connection = new DocumentConnectionController(this)
@@ -122,7 +125,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     this.permit = null
     this.readonly = false
     this.storageKey = ''
-    this.expectContent = false
+    this.expectContent = this.noEmbed = false
     this.loading = ''
     this.isInviting = false
     this.isNameFormOpen = false
@@ -205,11 +208,12 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     // The readers get a new room, because the name of this one may be all that protects it.
     const embed = () =>
       void openEmbedDialog(this, {
+        kind: 'document',
         title: this.document,
         attributes: { document: this.document, room: randomId() + randomId() },
       })
     return html`${room === null ? nothing : html`<button type="button" aria-expanded=${this.isInviting} @click=${() => (this.isInviting = !this.isInviting)}>${t('Invite')}</button>`}
-      ${isSingleFile ? nothing : html`<button type="button" @click=${embed}>${t('Embed')}</button>`}`
+      ${isSingleFile || this.noEmbed ? nothing : html`<button type="button" @click=${embed}>${t('Embed')}</button>`}`
   }
 
   #renderOpenDocument(handle: DocumentHandle): TemplateResult {

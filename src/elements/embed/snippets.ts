@@ -7,11 +7,25 @@ import { shareLinkPrefix } from '../../services/page/page-link.ts'
 /** An element as its readers will get it. */
 export interface Widget {
   readonly tag: string
+  readonly kind: 'activity' | 'lab' | 'calculator' | 'document'
   readonly title: string
   /** These are published, so they must not include the author's room or keys. */
   readonly attributes: Readonly<Record<string, string>>
+  /** Plain text. */
+  readonly caption?: string
   /** The built-in labs that it can show. */
   readonly labs?: readonly string[]
+  /** Where else a lab can open. */
+  readonly moments?: readonly WidgetMoment[]
+}
+
+export interface WidgetMoment {
+  readonly id: string
+  /** In the language of the author's page. */
+  readonly title: string
+  readonly isCurrent: boolean
+  /** These replace the widget's own. */
+  readonly attributes: Widget['attributes']
 }
 
 export interface Appearance {
@@ -36,8 +50,12 @@ const attributesCode = (attributes: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => (value === '' ? ` ${name}` : ` ${name}=${quote(value)}`))
     .join('')
 
-export const tagCode = ({ tag, attributes }: Widget, { theme, language }: Appearance): string =>
-  `<${tag}${attributesCode({ ...attributes, ...(theme && { theme }), lang: language })}></${tag}>`
+/** Markdown and MDX read these characters as markup, even inside a tag. */
+const captionCode = (caption: string): string =>
+  `<p slot="caption">${escapeHtml(caption).replace(/[{}*_`[\\~$\n]/g, characterReference)}</p>`
+
+export const tagCode = ({ tag, attributes, caption }: Widget, { theme, language }: Appearance): string =>
+  `<${tag}${attributesCode({ ...attributes, ...(theme && { theme }), lang: language })}>${caption ? captionCode(caption) : ''}</${tag}>`
 
 export const relayCode = (relay: string): string =>
   relay === '' ? '' : `<meta${attributesCode({ name: relayMetaName, content: relay })} />\n`
@@ -62,11 +80,11 @@ export function loaderCode(root: string, relay: string, destination: Destination
 }
 
 /** A saved run and a room's name go in the fragment, which the browser never sends to a server. */
-export function frameUrl(root: URL, { tag, attributes }: Widget, { theme, language }: Appearance): URL {
+export function frameUrl(root: URL, { tag, attributes, caption }: Widget, { theme, language }: Appearance): URL {
   const { state, room, ...parameters } = attributes
   const element = tag === 'swarm-lab' ? {} : { element: tag.slice('swarm-'.length) }
   const url = new URL('demo/embed.html', root)
-  url.search = `${new URLSearchParams({ ...element, ...parameters, ...(theme && { theme }), lang: language })}`
+  url.search = `${new URLSearchParams({ ...element, ...parameters, ...(caption && { caption }), ...(theme && { theme }), lang: language })}`
   if (state !== undefined) url.hash = `${shareLinkPrefix}1&${state}`
   if (room !== undefined) url.hash = `${new URLSearchParams({ room })}`
   return url
@@ -77,9 +95,13 @@ const framePermissions = {
   sandbox: 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox',
 }
 
+const frameHeights = { activity: 540, lab: 900, calculator: 720, document: 720 }
+const compactHeight = 540
+const captionHeight = 64
+
 /** The frame posts its real height to platforms that listen. */
-export function iframeCode(url: URL, { tag, title, attributes }: Widget): string {
-  const height = 'peers' in attributes ? '540' : tag === 'swarm-lab' ? '900' : '720'
+export function iframeCode(url: URL, { kind, title, attributes, caption }: Widget): string {
+  const height = `${('compact' in attributes ? compactHeight : frameHeights[kind]) + (caption ? captionHeight : 0)}`
   return `<iframe${attributesCode({ src: url.href, title, width: '100%', height, frameBorder: '0', ...framePermissions })}></iframe>`
 }
 

@@ -22,6 +22,7 @@ import {
   selfHostedRoots,
   tagCode,
   type Widget,
+  type WidgetMoment,
 } from './snippets.ts'
 
 const tabTitles = {
@@ -55,6 +56,11 @@ interface Choices {
   readonly theme?: Appearance['theme']
   readonly language?: string
   readonly peers?: string
+  /** The ID of one of the widget's moments, or empty for the current position. */
+  readonly moment?: string
+  readonly caption?: string
+  readonly isCompact?: boolean
+  readonly hidesEmbed?: boolean
   readonly relay?: string
   readonly destination?: Destination
   readonly isSelfHosted?: boolean
@@ -77,7 +83,9 @@ const embedStyles = css`
   .row { flex-wrap: wrap; column-gap: var(--space-3); }
   select, input:not([type='checkbox']), textarea { min-block-size: 2.25rem; padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-control); background: var(--ground); }
   .row label { max-inline-size: 100%; }
-  select { min-inline-size: 0; }
+  select, .caption input { min-inline-size: 0; }
+  .caption { flex: 1 1 16rem; }
+  .caption input { flex: 1; }
   input { accent-color: var(--ink); }
   textarea { padding-block: var(--space-2); background: var(--raised); font: var(--small) / 1.5 var(--mono); word-break: break-all; field-sizing: content; max-block-size: 10rem; resize: none; }
   .field { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-1); }
@@ -135,19 +143,29 @@ export class SwarmEmbed extends LitElement {
     return { theme: this.choices.theme ?? '', language: this.choices.language ?? this.#language.code }
   }
 
+  get #moment(): WidgetMoment | undefined {
+    const { moment } = this.choices
+    return this.widget.moments?.find(({ id, isCurrent }) => (moment === undefined ? isCurrent : id === moment))
+  }
+
   get #configured(): Widget {
     const { widget } = this
-    const { peers } = this.choices
-    const needsFrame = this.#tab === 'slides' && !('peers' in widget.attributes) // Activities always have one.
-    return {
-      ...widget,
-      attributes: { ...widget.attributes, ...(peers && { peers }), ...(needsFrame && { slide: '' }) },
+    const { peers: ownPeers = '', ...own } = this.#moment?.attributes ?? widget.attributes
+    const { peers = ownPeers, caption = widget.caption ?? '', isCompact, hidesEmbed } = this.choices
+    const needsFrame = this.#tab === 'slides' && widget.kind !== 'activity' && !isCompact // Activities always have one.
+    const attributes = {
+      ...own,
+      ...(peers && { peers }),
+      ...(isCompact && { compact: '' }),
+      ...(hidesEmbed && { 'no-embed': '' }),
+      ...(needsFrame && { slide: '' }),
     }
+    return { ...widget, attributes, caption }
   }
 
   /** Calculators never connect to anything. */
   get #hasPeers(): boolean {
-    return ['peers', 'protocol', 'room'].some(name => name in this.widget.attributes)
+    return this.widget.kind !== 'calculator'
   }
 
   /** Defaults to this page's relay, if readers can reach it. */
@@ -196,32 +214,66 @@ export class SwarmEmbed extends LitElement {
     const root = this.#root
     if (root === null) return nothing
     const { room: _, ...attributes } = this.#configured.attributes // A preview contacts no server.
-    const { href } = frameUrl(root, { ...this.widget, attributes: { ...attributes, preview: '' } }, this.#appearance)
+    const { href } = frameUrl(
+      root,
+      { ...this.#configured, attributes: { ...attributes, preview: '' } },
+      this.#appearance,
+    )
     // Changing a frame's `src` would add to the page's history.
     return html`<div class="preview" inert>${keyed(href, html`<iframe src=${href} title=${t('Preview')}></iframe>`)}</div>`
   }
 
   #renderSettings(t: Translator): TemplateResult {
     const { theme, language } = this.#appearance
-    const { peers } = this.#configured.attributes
+    const { kind, moments = [], caption = '' } = this.#configured
+    const isFigure = kind === 'activity' || kind === 'lab'
     // A frame or a file cannot see the page around it.
     const automatic = ['file', 'iframe'].includes(this.#tab) ? t('Match the reader’s system') : t('Match the page')
-    const counts = Object.fromEntries(Array.from({ length: peersMax }, (_, index) => [index + 1, `${index + 1}`]))
+    const positions = [
+      ['', t('The current position')] as const,
+      ...moments.map(({ id, title }) => [id, title] as const),
+    ]
     return html`<div class="row">
-      ${this.#renderSelect('theme', t('Theme'), theme, { '': automatic, light: t('Light'), dark: t('Dark') })}
-      ${this.#renderSelect('language', t('Language'), language, languageNames)}
-      ${peers === undefined ? nothing : this.#renderSelect('peers', t('Peers'), peers, counts)}
+      ${this.#renderSelect('theme', t('Theme'), theme, Object.entries({ '': automatic, light: t('Light'), dark: t('Dark') }))}
+      ${this.#renderSelect('language', t('Language'), language, Object.entries(languageNames))}
+      ${kind === 'activity' ? this.#renderPeers(t) : nothing}
+      ${moments.length > 0 ? this.#renderSelect('moment', t('Open at'), this.#moment?.id ?? '', positions) : nothing}
+    </div>
+    <div class="row">
+      ${isFigure ? this.#renderCheckbox('isCompact', t('Compact, without the controls')) : nothing}
+      ${this.#renderCheckbox('hidesEmbed', t('Hide the Embed button'))}
+      ${
+        isFigure
+          ? html`<label class="caption">${t('Caption')} <input type="text" maxlength="500" .value=${caption}
+              @change=${({ target }: Event) => this.#choose({ caption: (target as HTMLInputElement).value.trim() })}></label>`
+          : nothing
+      }
     </div>`
+  }
+
+  /** Any number gives the widget a swarm of its own. The author's page may also have named the peers. */
+  #renderPeers(t: Translator): TemplateResult {
+    const counts = Array.from({ length: peersMax }, (_, index) => `${index + 1}`)
+    const offered = [...new Set([...counts, this.widget.attributes.peers ?? '1'])].map(peers => [peers, peers] as const)
+    return this.#renderSelect('peers', t('Peers'), this.#configured.attributes.peers ?? '', [
+      ['', t('Default')],
+      ...offered,
+    ])
+  }
+
+  #renderCheckbox(name: 'isCompact' | 'hidesEmbed' | 'isSelfHosted', label: string): TemplateResult {
+    const isChecked = this.choices[name] ?? false
+    return html`<label><input type="checkbox" .checked=${isChecked} @change=${() => this.#choose({ [name]: !isChecked })}> ${label}</label>`
   }
 
   #renderSelect(
     name: keyof Choices,
     label: string,
     current: string,
-    options: Readonly<Record<string, string>>,
+    options: readonly (readonly [value: string, text: string])[],
   ): TemplateResult {
     return html`<label>${label} <select @change=${({ target }: Event) => this.#choose({ [name]: (target as HTMLSelectElement).value })}>
-      ${Object.entries(options).map(([value, text]) => html`<option value=${value} .selected=${value === current}>${text}</option>`)}
+      ${options.map(([value, text]) => html`<option value=${value} .selected=${value === current}>${text}</option>`)}
     </select></label>`
   }
 
@@ -245,7 +297,7 @@ export class SwarmEmbed extends LitElement {
 
     const { isSelfHosted = false } = this.choices
     const destination = (tab === 'page' && this.choices.destination) || 'page'
-    const destinations = Object.fromEntries(Object.entries(destinationTitles).map(([name, title]) => [name, t(title)]))
+    const destinations = Object.entries(destinationTitles).map(([name, title]) => [name, t(title)] as const)
     const loader = loaderCode(isSelfHosted ? selfHostedRoots[destination] : root.href, this.#relay, destination)
     const advice =
       tab === 'slides'
@@ -257,8 +309,7 @@ export class SwarmEmbed extends LitElement {
     return html`<p>${advice}</p>
       ${sharing}
       <div class="row">${tab === 'page' ? this.#renderSelect('destination', t('Paste into'), destination, destinations) : nothing}
-        <label><input type="checkbox" .checked=${isSelfHosted} @change=${() => this.#choose({ isSelfHosted: !isSelfHosted })}>
-        ${t('Host the elements on my own site')}</label></div>
+        ${this.#renderCheckbox('isSelfHosted', t('Host the elements on my own site'))}</div>
       ${
         isSelfHosted
           ? html`<p>${t(folderAdvice[destination])}</p>

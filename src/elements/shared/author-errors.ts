@@ -31,17 +31,27 @@ export async function showAttributeErrors(
       return allowed === undefined
         ? [t('{attribute} turns the setting on. To turn it off, remove the attribute.', { attribute })]
         : [t('{attribute} is invalid, so it is ignored. Use {allowed}.', { attribute, allowed: either(allowed, t) })]
-    if (foreignAttributes.test(name)) return []
-    const problem = t('{element} has no attribute named “{name}”.', {
-      element: `<${element.localName}>`,
-      name: name.slice(0, shownLengthMax),
-    })
-    return [`${problem} ${suggestionFor(name, known, t)}`]
+    return unknownAttributeTexts(element, name, known, t)
   }
   const texts = suspects.flatMap(textOf)
   for (const old of element.shadowRoot!.querySelectorAll('.author-error')) old.remove()
   element.shadowRoot!.prepend(...texts.map(text => messageOf(text)))
   for (const text of texts) dispatchError(element, text)
+}
+
+/** Empty if the attribute is probably another tool's. */
+export function unknownAttributeTexts(
+  element: Element,
+  name: string,
+  known: readonly string[],
+  t: Translator,
+): string[] {
+  if (foreignAttributes.test(name)) return []
+  const problem = t('{element} has no attribute named “{name}”.', {
+    element: `<${element.localName}>`,
+    name: name.slice(0, shownLengthMax),
+  })
+  return [`${problem} ${suggestionFor(name, known, t)}`]
 }
 
 /** Names the word that the author probably meant, or else all that are possible. */

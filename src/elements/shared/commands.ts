@@ -5,6 +5,7 @@ import type { Translator } from '../../locales/translator.ts'
 import { type Action, checkParameters, SettingError } from '../../services/activities/definition.ts'
 import { isElementName, loadElement } from '../element-loaders.ts'
 import { dispatchError, likelyMeant, messageOf, suggestionFor, translatorOf } from './author-errors.ts'
+import { sendCommand } from './frame-messages.ts'
 
 const shownLengthMax = 40
 
@@ -14,13 +15,18 @@ const kebabCase = (name: string): string => name.replace(/[A-Z]/g, letter => `-$
 const messages = new Map<HTMLButtonElement, { readonly message: HTMLElement; readonly isMistake: boolean }>()
 const runningCounts = new WeakMap<HTMLButtonElement, number>()
 
-/** `command` is written like `--look-up`, `look-up` or `lookUp`. A `value` that is not an object is the first parameter. */
-export async function performCommand(element: Element, command: string, value?: unknown): Promise<unknown> {
+/** `command` is written like `--look-up`, `look-up` or `lookUp`. A `value` that is not an object is the first parameter, and `data` is a button's dataset. */
+export async function performCommand(
+  element: Element,
+  command: string,
+  value?: unknown,
+  data: object = {},
+): Promise<unknown> {
   const { name, action } = await actionOf(element, command)
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
   return await Reflect.get(element, name).call(
     element,
-    isObject ? value : withValue(name, action, {}, value ?? undefined),
+    isObject ? value : withValue(name, action, parametersIn(data, action), value ?? undefined),
   )
 }
 
@@ -32,6 +38,7 @@ export async function checkCommand(element: Element, command: string, value?: st
 
 /** Styles a button that the page has left unstyled, and reports its mistakes before anyone presses it. */
 export async function prepareButton(button: HTMLButtonElement, target: Element | null): Promise<void> {
+  if (target instanceof HTMLIFrameElement) return styleButtonsOf(target.id)
   if (target === null || !isElementName(target.localName)) return
   styleButtonsOf(target.id)
   try {
@@ -50,9 +57,12 @@ export async function pressButton(button: HTMLButtonElement, target: Element | n
       const t = await translatorOf(button)
       throw new Error(t('No element on this page has the ID “{id}”.', { id: button.getAttribute('commandfor') }))
     }
-    const { name, parameters } = await requestOf(button, target)
+    const command = button.getAttribute('command') ?? ''
+    const value = button.getAttribute('value') ?? undefined
+    const data = { ...button.dataset }
     reveal(target)
-    await performCommand(target, name, parameters)
+    if (target instanceof HTMLIFrameElement) await sendCommand(target, { command, value, data })
+    else await performCommand(target, command, value, data)
   } catch (error) {
     // A reset ends the actions that were running, and the reader has asked for it.
     if ((error as Error).name !== 'AbortError') await showError(button, target ?? button, error, false)
@@ -78,11 +88,14 @@ async function actionOf(element: Element, command: string): Promise<{ name: stri
 
 async function requestOf(button: HTMLButtonElement, target: Element) {
   const { name, action } = await actionOf(target, button.getAttribute('command') ?? '')
-  // Frameworks and analytics add data attributes of their own, so only one that resembles a parameter is a mistake.
-  const isMeant = (key: string) =>
-    key in action.parameters || likelyMeant(key, Object.keys(action.parameters)) !== undefined
-  const given = Object.fromEntries(Object.entries(button.dataset).filter(([key]) => isMeant(key)))
+  const given = parametersIn(button.dataset, action)
   return { name, action, parameters: withValue(name, action, given, button.getAttribute('value') ?? undefined) }
+}
+
+/** Frameworks and analytics add data attributes of their own, so only one that resembles a parameter is a mistake. */
+function parametersIn(data: object, { parameters }: Action): object {
+  const isMeant = (key: string) => key in parameters || likelyMeant(key, Object.keys(parameters)) !== undefined
+  return Object.fromEntries(Object.entries(data).filter(([key]) => isMeant(key)))
 }
 
 function withValue(name: string, { parameters }: Action, given: object, value: unknown): object {

@@ -1,6 +1,6 @@
 // The Embed dialog's settings and downloads, and what an element does about mistakes, loading and printing.
 
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
@@ -211,6 +211,47 @@ test.describe('on a page', () => {
       await expect(page.getByText('Try it')).toBeVisible()
       expect(await page.locator('#end').boundingBox()).toEqual(before)
     })
+
+  test('a calculator’s current inputs reach the snippet, the preview and the file', async ({ page }) => {
+    await openPage(page, script, '<swarm-double-spend share="10" confirmations="many"></swarm-double-spend>')
+    await expect(page.getByRole('alert')).toHaveText('“confirmations” must be a whole number from 0 to 10.')
+    await page.getByLabel('Confirmations').fill('6')
+    await expect(page.getByRole('alert')).toHaveCount(0)
+    await page.getByRole('button', { name: 'Embed' }).click()
+    await page.getByLabel('Hide the Embed button').check()
+    expect(await embedCode(page, 'Web page')).toContain('<swarm-double-spend share="10" confirmations="6" no-embed ')
+    await expect(page.frameLocator('.preview iframe').locator('.sliders .number')).toHaveText(['10 %', '6'])
+    await expect(page.frameLocator('.preview iframe').locator('.heading button')).toHaveCount(0)
+    await openFromDisk(page, await downloadSingleFile(page))
+    await expect(page.locator('.sliders .number')).toHaveText(['10 %', '6'])
+  })
+
+  test('an activity’s settings and caption reach the frame and the file', { tag: '@full' }, async ({ page }) => {
+    await openPage(page, script, '<swarm-gossip fanout="1"><p slot="caption">A <b>slow</b> rumor</p></swarm-gossip>')
+    await page.getByRole('button', { name: 'Embed' }).click()
+    await page.getByLabel('Compact').check()
+    expect(await embedCode(page, 'npm')).toContain(
+      '<swarm-gossip fanout="1" compact lang="en"><p slot="caption">A slow rumor</p></swarm-gossip>',
+    )
+    const figure = 'swarm-gossip[fanout="1"][compact]'
+    await expect(page.frameLocator('.preview iframe').locator(`${figure} > p`)).toHaveText('A slow rumor')
+    await openFromDisk(page, await downloadSingleFile(page))
+    await expect(page.locator(`${figure} [part=overview] svg`)).toBeVisible()
+    await expect(page.getByText('A slow rumor')).toBeVisible()
+  })
+
+  test('a lab’s file opens at the moment that was chosen by its title', { tag: '@full' }, async ({ page }) => {
+    await openPage(page, script, '<swarm-lab protocol="raft" scenario="two-leaders" lang="es"></swarm-lab>')
+    await page.locator('#section-share').click()
+    await page.getByRole('tab', { name: 'npm' }).click()
+    const [id] = await page.getByLabel('Abrir en').selectOption({ index: 2 })
+    const title = await page.getByLabel('Abrir en').locator('option:checked').innerText()
+    await expect(page.locator('swarm-embed .field textarea')).toHaveValue(new RegExp(`moment="${id}"`))
+    await page.getByRole('tab').nth(1).click()
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByText('raft.html').click()])
+    await openFromDisk(page, readFileSync(await file.path(), 'utf8'))
+    await expect(page.locator('[aria-current=step]')).toContainText(title)
+  })
 
   test('a share link keeps the page’s anchor, and scrolls to its lab', async ({ page }) => {
     await openPage(

@@ -351,8 +351,12 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   #embed(): Promise<void> {
     const settings = attributesFor(this.#definition, this.#tour?.session.settings ?? this.#settings.values)
-    const attributes = { ...settings, peers: `${this.peers || 4}` }
-    return openEmbedDialog(this, { title: this.language.t(this.#definition.title), attributes })
+    const attributes = {
+      ...settings,
+      ...(this.peers ? { peers: `${this.peers}` } : {}),
+      ...(this.noInvite && { 'no-invite': '' }),
+    }
+    return openEmbedDialog(this, { kind: 'activity', title: this.language.t(this.#definition.title), attributes })
   }
 
   #renderPlaceholder(): TemplateResult | null {

@@ -1,21 +1,25 @@
 // The <swarm-availability> element.
 
-import { css, html, LitElement, type TemplateResult } from 'lit'
+import { css, html, type TemplateResult } from 'lit'
 import type { WeightedVotesPart } from '../../../diagrams/model/parts.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { loadElement } from '../../element-loaders.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
+import { numberInput } from '../inputs.ts'
 import { atLeastWorking, hoursPerYear, inSeries, machineAvailability } from './availability.ts'
+import { machinesInput, machinesMax } from './machines-input.ts'
 
-interface Part {
-  readonly name: 'website' | 'database' | 'payments'
-  readonly count: number
-  readonly needed: number
+const partNames = ['website', 'database', 'payments'] as const
+const daysMax = 365
+const hoursMax = 72
+
+const inputs = {
+  mtbf: numberInput(1, daysMax, 60),
+  mttr: numberInput(1, hoursMax, 12),
+  website: machinesInput({ needed: 1, count: 2 }),
+  database: machinesInput({ needed: 2, count: 3 }),
+  payments: machinesInput({ needed: 1, count: 1 }),
 }
-
-const countMax = 7
 
 const partMessages = {
   website: msg('Website'),
@@ -40,29 +44,27 @@ const availabilityStyles = css`
  * @tag swarm-availability
  * @csspart availability
  */
-export class SwarmAvailability extends LitElement {
-  static override readonly styles = [baseStyles, availabilityStyles]
+export class SwarmAvailability extends CalculatorElement<typeof inputs> {
+  static override readonly inputs = inputs
+  static override readonly styles = [calculatorStyles, availabilityStyles]
   static override readonly properties = {
-    parts: { state: true },
-    daysBetweenFailures: { state: true },
-    hoursToRepair: { state: true },
+    mtbf: { type: String },
+    mttr: { type: String },
+    website: { type: String },
+    database: { type: String },
+    payments: { type: String },
   }
 
-  declare private parts: readonly Part[]
-  declare private daysBetweenFailures: number
-  declare private hoursToRepair: number
-  readonly #language = new LocalizeController(this)
-
-  constructor() {
-    super()
-    this.parts = [
-      { name: 'website', count: 2, needed: 1 },
-      { name: 'database', count: 3, needed: 2 },
-      { name: 'payments', count: 1, needed: 1 },
-    ]
-    this.daysBetweenFailures = 60
-    this.hoursToRepair = 12
-  }
+  /** A machine's mean time between failures in days, from 1 to 365. Defaults to 60. */
+  declare mtbf: string | number | null
+  /** A machine's mean time to repair in hours, from 1 to 72. Defaults to 12. */
+  declare mttr: string | number | null
+  /** How many of the website's machines must work, out of at most 7. Defaults to `1 of 2`. */
+  declare website: string | null
+  /** How many of the database's machines must work. Defaults to `2 of 3`. */
+  declare database: string | null
+  /** How many of the payment service's machines must work. Defaults to `1 of 1`. */
+  declare payments: string | null
 
   override connectedCallback(): void {
     super.connectedCallback()
@@ -70,40 +72,42 @@ export class SwarmAvailability extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
-    const machine = machineAvailability(24 * this.daysBetweenFailures, this.hoursToRepair)
-    const availabilities = this.parts.map(({ count, needed }) => atLeastWorking(count, needed, machine))
+    const { t } = this.language
+    const { mtbf, mttr } = this.values
+    const machine = machineAvailability(24 * mtbf, mttr)
+    const availabilities = partNames.map(name =>
+      atLeastWorking(this.values[name].count, this.values[name].needed, machine),
+    )
     const whole = inSeries(availabilities)
     const closedHours = (availability: number) => t.number(rounded(hoursPerYear * (1 - availability)))
     const diagram: WeightedVotesPart = {
       type: 'weighted-votes',
       label: t('Downtime per component, in hours per year'),
       totalWeight: Math.max(...availabilities.map(availability => 1 - availability)),
-      rows: this.parts.map(({ name }, index) => ({
+      rows: partNames.map((name, index) => ({
         header: t('{part}: {hours} hours', { part: t(partMessages[name]), hours: closedHours(availabilities[index]!) }),
         votes: [{ weight: 1 - availabilities[index]!, hue: 'vermillion' }],
       })),
     }
     return html`<section part="availability" aria-labelledby="title">
-      ${renderHeading(this, t('Availability and redundancy'), t)}
+      ${this.renderHeading(t('Availability and redundancy'))}
       <p>${t('An online shop is available only while all three of its components are. Each component needs a minimum number of working machines, and machines fail independently.')}</p>
       <div class="sliders">
-        ${this.#renderSlider(t('Mean time between failures (days)'), this.daysBetweenFailures, 365, value => (this.daysBetweenFailures = value))}
-        ${this.#renderSlider(t('Mean time to repair (hours)'), this.hoursToRepair, 72, value => (this.hoursToRepair = value))}
+        ${this.#renderSlider(t('Mean time between failures (days)'), mtbf, daysMax, mtbf => this.change({ mtbf }))}
+        ${this.#renderSlider(t('Mean time to repair (hours)'), mttr, hoursMax, mttr => this.change({ mttr }))}
       </div>
-      ${this.parts.map((part, index) => this.#renderPart(part, index))}
+      ${partNames.map(name => this.#renderPart(name))}
       <p class="result" role="status">${t('Availability is {percent}%, or {hours} hours of downtime a year.', { percent: t.number(rounded(100 * whole, 5)), hours: closedHours(whole) })}</p>
       <swarm-diagram .diagram=${diagram} .t=${t}></swarm-diagram>
     </section>`
   }
 
-  #renderPart({ name, count, needed }: Part, index: number): TemplateResult {
-    const { t } = this.#language
-    const change = (changed: Partial<Part>) =>
-      (this.parts = this.parts.with(index, { ...this.parts[index]!, ...changed }))
+  #renderPart(name: (typeof partNames)[number]): TemplateResult {
+    const { t } = this.language
+    const { count, needed } = this.values[name]
     return html`<fieldset><legend>${t(partMessages[name])}</legend>
-      ${this.#renderSlider(t('Machines'), count, countMax, value => change({ count: value, needed: Math.min(needed, value) }))}
-      ${this.#renderSlider(t('Needed'), needed, count, value => change({ needed: value }))}
+      ${this.#renderSlider(t('Machines'), count, machinesMax, count => this.change({ [name]: { count, needed: Math.min(needed, count) } }))}
+      ${this.#renderSlider(t('Needed'), needed, count, needed => this.change({ [name]: { count, needed } }))}
     </fieldset>`
   }
 

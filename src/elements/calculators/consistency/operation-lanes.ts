@@ -1,7 +1,7 @@
 // Draws operations as bars on a time axis, with one lane per client. Users can drag them, click them or use the
 // keyboard.
 
-import { html, type LitElement, type TemplateResult } from 'lit'
+import { html, type TemplateResult } from 'lit'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
 import type { Translator } from '../../../locales/translator.ts'
@@ -20,42 +20,36 @@ const operationMessages = {
 }
 
 export class OperationLanes<Operation extends TimedOperation & { readonly type: 'read' | 'write' }> {
-  readonly #host: LitElement
+  readonly #changed: (operations: readonly Operation[]) => void
   readonly #clicked: (operations: readonly Operation[], index: number) => readonly Operation[]
-  #operations: readonly Operation[]
+  #operations: readonly Operation[] = []
   #drag: Drag<Operation> | null = null
   /** Keeps the click that ends a drag from changing the value. */
   #hasMoved = false
 
   /** `clicked` returns the operations after a click on one of them. */
   constructor(
-    host: LitElement,
-    operations: readonly Operation[],
+    changed: (operations: readonly Operation[]) => void,
     clicked: (operations: readonly Operation[], index: number) => readonly Operation[],
   ) {
-    this.#host = host
-    this.#operations = operations
+    this.#changed = changed
     this.#clicked = clicked
   }
 
-  get operations(): readonly Operation[] {
-    return this.#operations
-  }
-
-  set operations(operations: readonly Operation[]) {
-    this.#operations = operations
-    this.#host.requestUpdate()
-  }
-
   /** `valuesOf` returns the values that an operation reads or writes, keyed by register. */
-  render(t: Translator, valuesOf: (operation: Operation) => Readonly<Record<string, number>>): TemplateResult {
+  render(
+    t: Translator,
+    operations: readonly Operation[],
+    valuesOf: (operation: Operation) => Readonly<Record<string, number>>,
+  ): TemplateResult {
+    this.#operations = operations
     const renderBar = (operation: Operation, index: number) => {
       const sign = operation.type === 'write' ? ' = ' : ': '
       const values = Object.entries(valuesOf(operation)).map(([key, value]) => `${key}${sign}${value}`)
       return this.#renderBar(operation, index, t(operationMessages[operation.type], { values: values.join(', ') }))
     }
     return html`<div class="clients" role="group" aria-label=${t('Operations over time')} aria-describedby="keys">
-        ${clients.map(client => html`<b>${client}</b><ul>${this.#operations.map((operation, index) => (operation.client === client ? renderBar(operation, index) : ''))}</ul>`)}
+        ${clients.map(client => html`<b>${client}</b><ul>${operations.map((operation, index) => (operation.client === client ? renderBar(operation, index) : ''))}</ul>`)}
       </div>
       <p class="quiet" id="keys">${t('Time runs from left to right. Drag a bar or use the arrow keys to move it, and hold Shift with the arrow keys to resize it. Click a read to change the value it returns.')}</p>`
   }
@@ -74,7 +68,7 @@ export class OperationLanes<Operation extends TimedOperation & { readonly type: 
   }
 
   #click(index: number): void {
-    if (!this.#hasMoved) this.operations = this.#clicked(this.#operations, index)
+    if (!this.#hasMoved) this.#changed(this.#clicked(this.#operations, index))
     this.#hasMoved = false
   }
 
@@ -82,7 +76,7 @@ export class OperationLanes<Operation extends TimedOperation & { readonly type: 
     const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key]
     if (by === undefined) return
     event.preventDefault()
-    this.operations = (event.shiftKey ? resized : moved)(this.#operations, index, by)
+    this.#changed((event.shiftKey ? resized : moved)(this.#operations, index, by))
   }
 
   #startDrag(event: PointerEvent, index: number): void {
@@ -97,6 +91,6 @@ export class OperationLanes<Operation extends TimedOperation & { readonly type: 
     const lane = (event.target as Element).closest('ul')!.getBoundingClientRect()
     const by = Math.round((timeMax * (event.clientX - fromX)) / lane.width)
     if (by !== 0) this.#hasMoved = true
-    this.operations = moved(operations, index, by)
+    this.#changed(moved(operations, index, by))
   }
 }

@@ -1,11 +1,9 @@
 // The <swarm-consistency> element.
 
-import { html, LitElement, type TemplateResult } from 'lit'
+import { html, type TemplateResult } from 'lit'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import { msg } from '../../../engine/core/text.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
 import {
   allowedBy,
   type ComparedModel,
@@ -15,6 +13,7 @@ import {
   examples,
   smallestSeparatingHistory,
 } from './consistency-models.ts'
+import { comparedModelsInput, registerHistoryInput } from './history-inputs.ts'
 import { withNextValue } from './operation-changes.ts'
 import { OperationLanes } from './operation-lanes.ts'
 import { consistencyStyles } from './styles.ts'
@@ -64,25 +63,32 @@ const whyForbiddenMessages = {
   writesFollowReads: msg('Ben reads x = 1 and then writes y. Cleo sees his write but still reads x = 0.'),
 }
 
+const inputs = { history: registerHistoryInput, compare: comparedModelsInput }
+
 /**
  * Shows three clients' reads and writes over time, and which consistency models allow that history.
  *
  * @tag swarm-consistency
  * @csspart consistency
  */
-export class SwarmConsistency extends LitElement {
-  static override readonly styles = [baseStyles, consistencyStyles]
-  readonly #language = new LocalizeController(this)
-  readonly #lanes = new OperationLanes(this, examples.linearizable, withNextValue)
-  #compared: readonly ComparedModel[] = ['sequential', 'causal']
+export class SwarmConsistency extends CalculatorElement<typeof inputs> {
+  static override readonly inputs = inputs
+  static override readonly styles = [calculatorStyles, consistencyStyles]
+  static override readonly properties = { history: { type: String }, compare: { type: String } }
+
+  /** Up to 8 operations, such as `Ana write x=1 2-6; Ben read x=0 10-14`. */
+  declare history: string | null
+  /** The two models that are selected for comparison. Defaults to `sequential, causal`. */
+  declare compare: string | null
+  readonly #lanes = new OperationLanes(history => this.change({ history }), withNextValue)
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
-    const allowed = allowedBy(this.#lanes.operations)
+    const { t } = this.language
+    const allowed = allowedBy(this.values.history)
     return html`<section part="consistency" aria-labelledby="title">
-      ${renderHeading(this, t('Consistency models'), t)}
+      ${this.renderHeading(t('Consistency models'))}
       <p>${t('Three clients read and write two registers, x and y, which both start at 0. Each bar spans one operation, from request to response. The stronger a consistency model is, the fewer histories it allows.')}</p>
-      ${this.#lanes.render(t, ({ key, value }) => ({ [key]: value }))}
+      ${this.#lanes.render(t, this.values.history, ({ key, value }) => ({ [key]: value }))}
       ${this.#renderComparison()}
       <ul class="models">${consistencyModels.map(name => this.#renderModel(name, allowed.has(name)))}${this.#renderEventual()}</ul>
       <p class="unseen" role="status">${t('{allowed} of {all} models allow this.', { allowed: allowed.size + 1, all: consistencyModels.length + 1 })}</p>
@@ -90,29 +96,29 @@ export class SwarmConsistency extends LitElement {
   }
 
   #renderComparison(): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const titleOf = (name: ComparedModel) => (name === 'eventual' ? t('Eventual') : t(modelMessages[name].title))
-    const history = smallestSeparatingHistory(this.#compared[0]!, this.#compared[1]!)
-    const isShown = history !== null && deepEqual(this.#lanes.operations, history.operations)
-    const choose = (index: number, { target }: Event) => {
-      this.#compared = this.#compared.with(index, comparedModels[(target as HTMLSelectElement).selectedIndex]!)
-      this.requestUpdate()
-    }
+    const history = smallestSeparatingHistory(this.values.compare[0]!, this.values.compare[1]!)
+    const isShown = history !== null && deepEqual(this.values.history, history.operations)
+    const choose = (index: number, { target }: Event) =>
+      this.change({
+        compare: this.values.compare.with(index, comparedModels[(target as HTMLSelectElement).selectedIndex]!),
+      })
     return html`<div class="comparison">
-      ${this.#compared.map(
+      ${this.values.compare.map(
         (
           chosen,
           index,
         ) => html`<select aria-label=${t(choiceMessages[index]!)} @change=${(event: Event) => choose(index, event)}>
           ${comparedModels.map(name => html`<option .selected=${name === chosen}>${titleOf(name)}</option>`)}</select>`,
       )}
-      <button type="button" ?disabled=${history === null} @click=${() => void ((this.#lanes.operations = history!.operations))}>${t('Show the smallest difference')}</button>
+      <button type="button" ?disabled=${history === null} @click=${() => this.change({ history: history!.operations })}>${t('Show the smallest difference')}</button>
       <p aria-live="polite">${isShown ? t('“{allowing}” allows this, and “{forbidding}” forbids it. No shorter history tells them apart.', { allowing: titleOf(history.allowing), forbidding: titleOf(history.forbidding) }) : ''}</p>
     </div>`
   }
 
   #renderEventual(): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     return html`<li class="allowed">
       <span class="sign" role="img" aria-label=${t('allows this')}></span>
       <div><b>${t('Eventual')}</b> <span>${t('Once writes stop, all replicas converge. There is no deadline, so no finite history violates this.')}</span></div>
@@ -120,13 +126,13 @@ export class SwarmConsistency extends LitElement {
   }
 
   #renderModel(name: ConsistencyModel, isAllowed: boolean): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const { title, description } = modelMessages[name]
     return html`<li class=${isAllowed ? 'allowed' : 'forbidden'}>
       <span class="sign" role="img" aria-label=${isAllowed ? t('allows this') : t('forbids this')}></span>
       <div><b>${t(title)}</b> <span>${t(description)}</span>
-        <p aria-live="polite">${deepEqual(this.#lanes.operations, examples[name]) ? t(whyForbiddenMessages[name]) : ''}</p></div>
-      <button type="button" aria-label=${t('What it forbids: {model}', { model: title })} @click=${() => void ((this.#lanes.operations = examples[name]))}>${t('What it forbids')}</button>
+        <p aria-live="polite">${deepEqual(this.values.history, examples[name]) ? t(whyForbiddenMessages[name]) : ''}</p></div>
+      <button type="button" aria-label=${t('What it forbids: {model}', { model: title })} @click=${() => this.change({ history: examples[name] })}>${t('What it forbids')}</button>
     </li>`
   }
 }

@@ -1,10 +1,9 @@
 // The <swarm-transactions> element.
 
-import { html, LitElement, type TemplateResult } from 'lit'
+import { html, type TemplateResult } from 'lit'
 import { msg } from '../../../engine/core/text.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
+import { transactionHistoryInput } from './history-inputs.ts'
 import { OperationLanes } from './operation-lanes.ts'
 import { consistencyStyles, regionStyles } from './styles.ts'
 import { transactionExamples } from './transaction-examples.ts'
@@ -41,31 +40,37 @@ const transactionMessages = {
   doesNotSee: msg('{first} does not see {value}, so {second} comes later.'),
 }
 
+const inputs = { history: transactionHistoryInput }
+
 /**
  * Lets the user rearrange transactions, and shows whether the history is serializable, linearizable or both.
  *
  * @tag swarm-transactions
  * @csspart transactions
  */
-export class SwarmTransactions extends LitElement {
-  static override readonly styles = [baseStyles, consistencyStyles, regionStyles]
-  readonly #language = new LocalizeController(this)
-  readonly #lanes = new OperationLanes(this, transactionExamples.linearizable, withNextValues)
+export class SwarmTransactions extends CalculatorElement<typeof inputs> {
+  static override readonly inputs = inputs
+  static override readonly styles = [calculatorStyles, consistencyStyles, regionStyles]
+  static override readonly properties = { history: { type: String } }
+
+  /** Up to one transaction for each client, such as `Ana write x=1 y=1 2-12; Ben read x=1 y=0 7-17`. */
+  declare history: string | null
+  readonly #lanes = new OperationLanes(history => this.change({ history }), withNextValues)
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
-    const analysis = analyze(this.#lanes.operations)
+    const { t } = this.language
+    const analysis = analyze(this.values.history)
     const { linearizable, serializable, strictlySerializable } = analysis
     const current = regionOf(analysis)
     return html`<section part="transactions" aria-labelledby="title">
-      ${renderHeading(this, t('Serializable or linearizable?'), t)}
+      ${this.renderHeading(t('Serializable or linearizable?'))}
       <p>${t('Each bar is a transaction on two registers, x and y, which both start at 0. Linearizability considers one register at a time and respects real time. Serializability considers whole transactions and ignores real time.')}</p>
-      ${this.#lanes.render(t, ({ values }) => values)}
+      ${this.#lanes.render(t, this.values.history, ({ values }) => values)}
       <p id="regions-title">${t('This history belongs to the highlighted region. Select another region to see its smallest example.')}</p>
       <div class="regions" role="group" aria-labelledby="regions-title">
         <span class="linearizable" data-hue="blue"></span>
         <span class="serializable" data-hue="vermillion"></span>
-        ${regions.map(region => html`<button type="button" class=${region} aria-pressed=${region === current} @click=${() => void ((this.#lanes.operations = transactionExamples[region]))}>${t(regionMessages[region])}</button>`)}
+        ${regions.map(region => html`<button type="button" class=${region} aria-pressed=${region === current} @click=${() => this.change({ history: transactionExamples[region] })}>${t(regionMessages[region])}</button>`)}
       </div>
       <ul class="models">
         ${this.#renderModel('linearizable', [linearizable.x, linearizable.y], ['x: ', 'y: '])}
@@ -82,7 +87,7 @@ export class SwarmTransactions extends LitElement {
     explanations: readonly Explanation[],
     labels: readonly string[] = [],
   ): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const { title, description } = modelMessages[name]
     const isAllowed = explanations.every(({ type }) => type === 'order')
     return html`<li class=${isAllowed ? 'allowed' : 'forbidden'}>
@@ -95,12 +100,12 @@ export class SwarmTransactions extends LitElement {
   }
 
   #textOf(explanation: Explanation): string {
-    const { t } = this.#language
+    const { t } = this.language
     if (explanation.type === 'order') return explanation.clients.join(' → ')
     return explanation.dependencies
       .map(({ type, from, to, on }) => {
         const reason = type === 'realtime' ? 'hadEnded' : type === 'wr' ? 'isSeen' : 'doesNotSee'
-        const [first, second] = [from, to].map(index => this.#lanes.operations[index]!.client) as [string, string]
+        const [first, second] = [from, to].map(index => this.values.history[index]!.client) as [string, string]
         return t(transactionMessages[reason], { first, second, value: `${on?.key} = ${on?.element}` })
       })
       .join(' ')

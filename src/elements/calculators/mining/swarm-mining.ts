@@ -1,22 +1,23 @@
 // The <swarm-mining> element.
 
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { hashOfHeader } from '../../../algorithms/blockchain/block-header.ts'
 import { targetOf } from '../../../algorithms/blockchain/difficulty.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { MiningPool } from '../../../services/mining/mining-pool.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
+import { numberInput } from '../inputs.ts'
+import { paymentsInput } from './payments-input.ts'
 import { headerToMine, initialChain, type PracticeBlock, problemOf, withPayment } from './practice-chain.ts'
 import { miningStyles } from './styles.ts'
 
 /** The base-2 logarithm of the expected number of hashes. The maximum takes about a minute on a laptop. */
-const workBits = { min: 8, max: 26, initial: 18 } as const
+const workBits = { min: 8, max: 26 } as const
 /** Kept low because the initial blocks are mined before the first render. */
 const initialWork = 2 ** 10
-const payments = ['Ana → Ben: 5', 'Ben → Cleo: 3', 'Cleo → Dan: 2', 'Dan → Ana: 1']
+
+const inputs = { difficulty: numberInput(workBits.min, workBits.max, 18), payments: paymentsInput }
 
 type MiningResult =
   | { readonly type: 'found'; readonly index: number; readonly hashes: number; readonly seconds: number }
@@ -41,30 +42,33 @@ const problemMessages = {
  * @tag swarm-mining
  * @csspart mining
  */
-export class SwarmMining extends LitElement {
-  static override readonly styles = [baseStyles, miningStyles]
+export class SwarmMining extends CalculatorElement<typeof inputs> {
+  static override readonly inputs = inputs
+  static override readonly styles = [calculatorStyles, miningStyles]
   static override readonly properties = {
+    difficulty: { type: String },
+    payments: { type: String },
     blocks: { attribute: false },
     chain: { state: true },
-    workBits: { state: true },
     search: { state: true },
     result: { state: true },
   }
 
+  /** From 8 to 26. Mining a block takes 2 to this power hashes on average. Defaults to 18. */
+  declare difficulty: string | number | null
+  /** The text of each block, as a JSON array of 2 to 6 strings. */
+  declare payments: string | null
   /** Consecutive blocks of a real chain, oldest first. The element shows their headers, and lets the user tamper with a copy. @internal */
   declare blocks: readonly PracticeBlock[] | null
   declare private chain: readonly PracticeBlock[]
-  declare private workBits: number
   declare private search: CurrentSearch | null
   declare private result: MiningResult | null
-  readonly #language = new LocalizeController(this)
   readonly #visibility = new VisibilityController(this)
 
   constructor() {
     super()
     this.blocks = null
     this.chain = []
-    this.workBits = workBits.initial
     this.search = this.result = null
   }
 
@@ -73,13 +77,19 @@ export class SwarmMining extends LitElement {
     this.search?.stop.abort()
   }
 
+  protected override get embeddedValues() {
+    return { ...this.values, payments: this.chain.map(({ payment }) => payment) }
+  }
+
   protected override willUpdate(changes: PropertyValues): void {
-    if (this.#visibility.isHidden || changes.has('blocks')) this.search?.stop.abort()
-    if (changes.has('blocks')) this.chain = this.blocks ?? initialChain(payments, initialWork)
+    super.willUpdate(changes)
+    const hasNewChain = changes.has('blocks') || changes.has('payments')
+    if (this.#visibility.isHidden || hasNewChain) this.search?.stop.abort()
+    if (hasNewChain) this.chain = this.blocks ?? initialChain(this.values.payments, initialWork)
   }
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const chain = html`<ol>${this.chain.map((_, index) => this.#renderBlock(index))}</ol>
       <p class="number" role="status">${this.#resultText}</p>`
     if (this.blocks !== null)
@@ -88,10 +98,10 @@ export class SwarmMining extends LitElement {
         ${chain}
       </section>`
     return html`<section part="mining" aria-labelledby="title">
-      ${renderHeading(this, t('Mine a block yourself'), t)}
+      ${this.renderHeading(t('Mine a block yourself'))}
       <p>${t('As in Bitcoin, mining searches for a nonce that puts the block’s hash below the target. Mine the last block, then edit an earlier payment to see which blocks must be mined again.')}</p>
       <label class="difficulty">${t('Difficulty of the next block')}
-        <input type="range" min=${workBits.min} max=${workBits.max} .value=${`${this.workBits}`}
+        <input type="range" min=${workBits.min} max=${workBits.max} .value=${`${this.values.difficulty}`}
           aria-valuetext=${this.#averageHashes} @input=${this.#changeDifficulty} />
         <span class="number quiet">${this.#averageHashes}</span></label>
       ${chain}
@@ -99,7 +109,7 @@ export class SwarmMining extends LitElement {
   }
 
   #renderBlock(index: number): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const { payment, header, height, isSelected = false } = this.chain[index]!
     const problem = problemOf(this.chain, index)
     const isSearched = this.search?.index === index
@@ -134,21 +144,21 @@ export class SwarmMining extends LitElement {
   }
 
   get #averageHashes(): string {
-    return this.#language.t('{count} hashes on average', { count: this.#number(2 ** this.workBits) })
+    return this.language.t('{count} hashes on average', { count: this.#number(2 ** this.values.difficulty) })
   }
 
   get #progressText(): string | typeof nothing {
     if (this.search === null) return nothing
     const { hashes, startedMs } = this.search
     const perSecond = (1_000 * hashes) / Math.max(1, performance.now() - startedMs)
-    return this.#language.t('{hashes} hashes tried, {perSecond} per second', {
+    return this.language.t('{hashes} hashes tried, {perSecond} per second', {
       hashes: this.#number(hashes),
       perSecond: this.#number(perSecond),
     })
   }
 
   get #resultText(): string {
-    const { t } = this.#language
+    const { t } = this.language
     if (this.result === null) return ''
     if (this.result.type !== 'found') return t('Stopped.')
     const { index, hashes, seconds } = this.result
@@ -160,11 +170,11 @@ export class SwarmMining extends LitElement {
   }
 
   #number(value: number, digits = 0): string {
-    return value.toLocaleString(this.#language.code, { maximumFractionDigits: digits })
+    return value.toLocaleString(this.language.code, { maximumFractionDigits: digits })
   }
 
   readonly #changeDifficulty = ({ target }: Event): void => {
-    this.workBits = (target as HTMLInputElement).valueAsNumber
+    this.change({ difficulty: (target as HTMLInputElement).valueAsNumber })
   }
 
   #changePayment(index: number, payment: string): void {
@@ -182,7 +192,7 @@ export class SwarmMining extends LitElement {
     }
     const pool = new MiningPool()
     try {
-      const work = this.blocks === null ? 2 ** this.workBits : undefined
+      const work = this.blocks === null ? 2 ** this.values.difficulty : undefined
       const header = await pool.mine(headerToMine(this.chain, index, work), {
         signal: stop.signal,
         onProgress,

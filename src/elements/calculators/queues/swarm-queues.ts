@@ -1,14 +1,12 @@
 // The <swarm-queues> element.
 
-import { css, html, LitElement, type TemplateResult } from 'lit'
+import { css, html, type TemplateResult } from 'lit'
 import { anyServer, shorterOfTwo } from '../../../algorithms/load-balancing/strategies.ts'
 import type { ChartPart } from '../../../diagrams/model/parts.ts'
 import { loadElement } from '../../element-loaders.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
 import { TimeSlicingController } from '../../shared/time-slicing-controller.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
 import { measureTimesByLoad, serverCount, type TimeAtLoad } from './times-by-load.ts'
 
 const queuesStyles = css`
@@ -23,8 +21,8 @@ const queuesStyles = css`
  * @tag swarm-queues
  * @csspart queues
  */
-export class SwarmQueues extends LitElement {
-  static override readonly styles = [baseStyles, queuesStyles]
+export class SwarmQueues extends CalculatorElement<Record<never, never>> {
+  static override readonly styles = [calculatorStyles, queuesStyles]
   static override readonly properties = {
     anyQueue: { state: true },
     shorterQueue: { state: true },
@@ -32,7 +30,6 @@ export class SwarmQueues extends LitElement {
 
   declare private anyQueue: readonly TimeAtLoad[]
   declare private shorterQueue: readonly TimeAtLoad[]
-  readonly #language = new LocalizeController(this)
   readonly #viewport = new VisibilityController(this)
   readonly #timeSlicing = new TimeSlicingController(this)
 
@@ -48,7 +45,7 @@ export class SwarmQueues extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const [anyQueue, shorterQueue] = [this.anyQueue.at(-1), this.shorterQueue.at(-1)]
     const result =
       anyQueue === undefined || shorterQueue === undefined
@@ -62,7 +59,7 @@ export class SwarmQueues extends LitElement {
             },
           )
     return html`<section part="queues" aria-labelledby="title">
-      ${renderHeading(this, t('The power of two choices'), t)}
+      ${this.renderHeading(t('The power of two choices'))}
       <p>${t('Requests arrive at random at {tillCount} servers, and their service times vary. Each request joins either a random queue or the shorter of two random queues. The higher the load, the more the second choice helps.', { tillCount: serverCount })}</p>
       <swarm-diagram .diagram=${this.#chart()} .t=${t}></swarm-diagram>
       <p class="result" role="status">${this.#timeSlicing.isBusy ? t('Simulating requests…') : result}</p>
@@ -70,7 +67,7 @@ export class SwarmQueues extends LitElement {
   }
 
   #chart(): ChartPart {
-    const { t } = this.#language
+    const { t } = this.language
     return {
       type: 'chart',
       x: { text: t('server utilization (%)'), ticks: [50, 60, 70, 80, 90, 100] },

@@ -1,11 +1,10 @@
 // The <swarm-shard-keys> element.
 
-import { css, html, LitElement, type TemplateResult } from 'lit'
+import { css, html, type TemplateResult } from 'lit'
 import { styled } from '../../../diagrams/style-map.ts'
 import { msg } from '../../../engine/core/text.ts'
-import { renderHeading } from '../../embed/embed-button.ts'
-import { baseStyles } from '../../shared/base-styles.ts'
-import { LocalizeController } from '../../shared/localize-controller.ts'
+import { CalculatorElement, calculatorStyles } from '../calculator-element.ts'
+import { numberInput } from '../inputs.ts'
 import { askedShards, ordersOfToday, type ShardKey, shardKeys, writeShares } from './shard-keys.ts'
 
 /** A shard is hot if it gets more than one and a half times its fair share of the writes. */
@@ -38,30 +37,28 @@ const shardKeyStyles = css`
   input { min-block-size: 1.75rem; margin: 0; accent-color: var(--accent); }
 `
 
+const inputs = { bestseller: numberInput(0, 100, 50) }
+
 /**
  * Compares three shard keys by how evenly they spread writes and how many shards a query touches.
  *
  * @tag swarm-shard-keys
  * @csspart shard-keys
  */
-export class SwarmShardKeys extends LitElement {
-  static override readonly styles = [baseStyles, shardKeyStyles]
-  static override readonly properties = { bestsellerPercent: { state: true } }
+export class SwarmShardKeys extends CalculatorElement<typeof inputs> {
+  static override readonly inputs = inputs
+  static override readonly styles = [calculatorStyles, shardKeyStyles]
+  static override readonly properties = { bestseller: { type: String } }
 
-  declare private bestsellerPercent: number
-  readonly #language = new LocalizeController(this)
-
-  constructor() {
-    super()
-    this.bestsellerPercent = 50
-  }
+  /** The percentage of today's orders that are for one product, from 0 to 100. Defaults to 50. */
+  declare bestseller: string | number | null
 
   protected override render(): TemplateResult {
-    const { t } = this.#language
-    const orders = ordersOfToday(this.bestsellerPercent)
+    const { t } = this.language
+    const orders = ordersOfToday(this.values.bestseller)
     const busiestByProduct = Math.max(...writeShares(orders, 'product'))
     return html`<section part="shard-keys" aria-labelledby="title">
-      ${renderHeading(this, t('Choosing a shard key'), t)}
+      ${this.renderHeading(t('Choosing a shard key'))}
       <p>${t('A shop stores its orders on four shards, drawn as boxes. A good shard key spreads writes evenly and lets a query go to a single shard.')}</p>
       <table aria-labelledby="title">
         <thead><tr>${shardKeys.map(key => html`<th scope="col">${t(keyMessages[key])}</th>`)}</tr></thead>
@@ -69,15 +66,15 @@ export class SwarmShardKeys extends LitElement {
         ${shardKeys.map(field => renderRow(t(queryMessages[field]), key => this.#renderQuery(askedShards(field, key))))}
       </table>
       <label>${t('How popular is the teapot today?')}
-        <input type="range" min="0" max="100" step="10" .value=${`${this.bestsellerPercent}`}
-          @input=${({ target }: Event) => void ((this.bestsellerPercent = (target as HTMLInputElement).valueAsNumber))} />
+        <input type="range" min="0" max="100" step="10" .value=${`${this.values.bestseller}`}
+          @input=${({ target }: Event) => this.change({ bestseller: (target as HTMLInputElement).valueAsNumber })} />
       </label>
-      <p role="status">${t('{bestseller}% of today’s orders are for the teapot. Sharded by product, the busiest shard gets {busiest}%.', { bestseller: this.bestsellerPercent, busiest: percentOf(busiestByProduct) })}</p>
+      <p role="status">${t('{bestseller}% of today’s orders are for the teapot. Sharded by product, the busiest shard gets {busiest}%.', { bestseller: this.values.bestseller, busiest: percentOf(busiestByProduct) })}</p>
     </section>`
   }
 
   #renderWrites(shares: readonly number[]): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const busiest = Math.max(...shares)
     const isBalanced = busiest <= hotShardFactor / shares.length
     return html`<td class="writes" data-hue=${isBalanced ? 'blue' : 'vermillion'}>
@@ -85,7 +82,7 @@ export class SwarmShardKeys extends LitElement {
   }
 
   #renderQuery(asked: readonly boolean[]): TemplateResult {
-    const { t } = this.#language
+    const { t } = this.language
     const isToAll = asked.every(Boolean)
     return html`<td data-hue=${isToAll ? 'vermillion' : 'blue'}>
       ${renderShards(asked.map(Number))}${isToAll ? t('all shards') : t('one shard')}</td>`

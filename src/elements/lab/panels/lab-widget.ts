@@ -2,8 +2,10 @@
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { serializeShareLink } from '../../../lab/interactive/share-link.ts'
+import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { registeredLab } from '../../../lab/registered-labs.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
+import type { LabTexts } from '../../../lab/texts.ts'
 import { walkthroughOf } from '../../../lab/walkthrough.ts'
 import type { Widget } from '../../embed/snippets.ts'
 import { setupPositionOf } from '../playback/steps.ts'
@@ -12,21 +14,30 @@ import { setupPositionOf } from '../playback/steps.ts'
 export const sharedPositionOf = ({ run, position }: LabSession): number =>
   walkthroughOf(run).captions[0]?.position ?? position
 
-export function labWidget(session: LabSession, beside: string | null, title: string): Widget {
+export function labWidget(session: LabSession, beside: string | null, title: string, { t }: LabTexts): Widget {
   const { name, scenarios, alternatives } = session.lab
   // Some of these words name scenarios or mutants instead. The packer skips them.
   const compared = [beside, ...scenarios.map(scenario => scenario.beside)].flatMap(names => names?.split(' ') ?? [])
   const labs = registeredLab(name) ? [] : [name, ...(alternatives?.protocols ?? []), ...compared]
-  return { tag: 'swarm-lab', title, labs, attributes: attributesOf(session, beside) }
-}
+  const widget = { tag: 'swarm-lab', kind: 'lab', title, labs } as const
+  const { run, position } = session
+  if (!(run instanceof SimulatedRun)) return { ...widget, attributes: { protocol: name } }
 
-/** A run at its setup needs only readable attributes. Anything that happened since goes into `state`. */
-function attributesOf(session: LabSession, beside: string | null): Record<string, string> {
-  const { lab, run, position } = session
-  if (!(run instanceof SimulatedRun)) return { protocol: lab.name }
-  const state = serializeShareLink(run, sharedPositionOf(session))
-  const { v: _version, step: _step, ...fields } = Object.fromEntries(new URLSearchParams(state))
-  const isAtSetup =
-    position === setupPositionOf(run) && !(fields.edits || fields.inputs || fields.mutant || fields.walkthrough)
-  return { ...(isAtSetup ? fields : { protocol: lab.name, state }), ...(beside === null ? {} : { beside }) }
+  // The setup and the key moments of an unedited run need only readable attributes. Anything else goes into `state`.
+  const { v: _version, step: _step, ...fields } = Object.fromEntries(new URLSearchParams(serializeShareLink(run, 0)))
+  const isUnedited = !(fields.edits || fields.inputs || fields.walkthrough)
+  const attributesAt = (at: number, readable: Widget['attributes'] | null) => ({
+    ...(isUnedited && readable ? { ...fields, ...readable } : { protocol: name, state: serializeShareLink(run, at) }),
+    ...(beside === null ? {} : { beside }),
+  })
+  // A walkthrough's captions replace the key moments.
+  const found = fields.walkthrough ? [] : keyMomentsOf(run).findAll()
+  const moments = found.map(({ moment, position: at }) => ({
+    id: moment.name,
+    title: t(moment.title),
+    isCurrent: at === position,
+    attributes: attributesAt(at, { moment: moment.name }),
+  }))
+  const isAtSetup = position === setupPositionOf(run) && !fields.mutant
+  return { ...widget, moments, attributes: attributesAt(sharedPositionOf(session), isAtSetup ? {} : null) }
 }

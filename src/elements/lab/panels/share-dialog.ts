@@ -12,6 +12,7 @@ import type { LabTexts } from '../../../lab/texts.ts'
 import { walkthroughOf } from '../../../lab/walkthrough.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { captionOf } from '../../embed/embed-button.ts'
 import { copyFrom } from '../../shared/copy-text.ts'
 import { downloadFile } from '../../shared/download-file.ts'
 import { adoptStyles } from '../../shared/lazy-loading.ts'
@@ -96,7 +97,10 @@ export class ShareDialog {
         ${this.#hasExportFailed ? html`<p class="error" role="alert">${t('This browser could not create the image.')}</p>` : nothing}
       </div>
     </div>`
-    const widget = labWidget(session, this.#host.beside, walkthrough.title || title)
+    const widget = {
+      ...labWidget(session, this.#host.beside, walkthrough.title || title, labTexts),
+      caption: captionOf(this.#host),
+    }
     return html`<div>
       <form method="dialog"><h3>${t('Share or embed')}</h3> <button class="close" aria-label=${t('Close')}>✕</button></form>
       ${isSingleFile ? link : html`<swarm-embed .widget=${widget}>${link}</swarm-embed>`}
