@@ -20,6 +20,8 @@ export function describeElement(element: Element): string {
   const fields = members.filter(member => member.kind === 'field')
   const methods = members.filter(member => member.kind === 'method')
   const mirrored = fields.filter(hasAttribute)
+  const { roles = {} } =
+    Object.values<ActivityDefinition>(activities).find(({ kind }) => `swarm-${kind}` === element.tagName) ?? {}
   const sections = {
     Attributes: [table(['Attribute', 'Type', 'Description'], attributes.map(fieldRow))],
     Properties: [
@@ -27,9 +29,15 @@ export function describeElement(element: Element): string {
       mirrored.length > 0 && `You can also set these attributes as properties: ${list(mirrored)}.`,
     ],
     Methods: [
-      table(['Method', 'Options', 'Description'], methods.map(methodRow)),
+      table(['Method', 'Command', 'Options', 'Description'], methods.map(methodRow)),
       methods.length > 0 &&
-        'Each method waits until the peers have connected, and returns a promise. `peer` names the peer on this page that acts. By default, that is the first one that is online.',
+        'Each method waits until the element is ready, and returns a promise. A [button](steering.md#buttons) performs the same action by its command. Refer to a peer by [name, number or role](steering.md#refer-to-peers).',
+    ],
+    Roles: [
+      table(
+        ['Role', 'Peers'],
+        Object.entries(roles).map(([role, description]) => [code(role), description]),
+      ),
     ],
     Events: [table(['Event', 'Description'], events.map(eventRow))],
     Slots: [table(['Slot', 'Description'], slots.map(describedRow))],
@@ -70,11 +78,15 @@ const list = (items: readonly Field[]): string => items.map(({ name }) => code(n
 
 const describedRow = ({ name, description = '' }: Field) => [name ? code(name) : '(default)', description]
 
-const methodRow = ({ name, parameters = [], description = '' }: ClassMethod) => [
-  code(`${name}()`),
-  code(parameters[0]?.type?.text ?? ''),
-  description,
-]
+function methodRow({ name, parameters: [options] = [], description = '', return: result }: ClassMethod): string[] {
+  const [, value] = /^Promise<(\{.*\})>$/.exec(result?.type?.text ?? '') ?? []
+  return [
+    code(`${name}()`),
+    code(`--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`),
+    options?.type ? code(options.type.text) : '',
+    value === undefined ? description : `${description} Resolves to ${code(value)}.`,
+  ]
+}
 
 function eventRow({ name, type, description = '' }: Event): string[] {
   const [, detail] = /^CustomEvent<(\{.*\})>$/.exec(type?.text ?? '') ?? []

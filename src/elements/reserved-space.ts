@@ -5,7 +5,18 @@ import { slideSelector } from './shared/surroundings.ts'
 
 const tags = (kinds: string): string => kinds.replace(/\S+/g, 'swarm-$&').replaceAll(' ', ', ')
 
-const framed = `${tags('gossip dht document proof-of-work proof-of-stake vote lab[slide]')}, ${slideSelector} swarm-lab`
+/** A narrow frame stacks its parts, so its height in em depends on how much the activity's card has to say. */
+export const narrowHeights = {
+  'swarm-gossip': 42,
+  'swarm-dht': 44,
+  'swarm-document': 42,
+  'swarm-proof-of-work': 45,
+  'swarm-proof-of-stake': 48,
+  'swarm-vote': 45,
+}
+
+const activities = Object.keys(narrowHeights).join(', ')
+const framed = `${activities}, swarm-lab[slide], ${slideSelector} swarm-lab`
 const others = tags('editor board mining double-spend queues consistency transactions availability shard-keys')
 
 /** Only a frame's height is exact. Padding in percent follows the element's width, which a media query cannot. */
@@ -23,6 +34,12 @@ swarm-question [slot=explanation] { display: var(--swarm-explanation-display, no
 :where(:is(${framed}):not(:defined))::before {
   content: '';
   display: block;
-  padding-block-start: clamp(540px, (600px - 100%) * 999, 800px);
+  padding-block-start: clamp(540px, (600px - 100%) * 999, var(--narrow-height, 800px));
 }
+${Object.entries(narrowHeights)
+  .map(([tag, em]) => `:where(${tag}:not(:defined, [challenge])) { --narrow-height: ${16 * em}px }`)
+  .join('\n')}
+:where(:is(${activities})[compact]:not(:defined, [challenge])) { min-block-size: 0 }
+:where(:is(${activities})[compact]:not(:defined, [challenge]))::before { padding-block-start: clamp(349px, (100% - 599px) * 999, 396px) }
+:where(:is(swarm-lab, ${activities}, ${others}):not(:only-child, [slide], ${slideSelector} *)) { margin-block: 16px }
 `

@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { narrowHeights } from '../../../src/elements/reserved-space.ts'
 import { fullUnless } from '../../support/tiers.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { embedCode } from '../embedding/embed-dialog.ts'
@@ -23,7 +24,7 @@ import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
-const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'].map(kind => `swarm-${kind}`)
+const tags = Object.keys(narrowHeights) as (keyof typeof narrowHeights)[]
 
 const pageWith = (body: string) =>
   `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
@@ -218,7 +219,10 @@ for (const tag of tags)
         await expect(nextButtonOn(page)).toBeEnabled()
         await expect(captionOn(page)).toHaveText(/\w/)
         await expectToFit(page)
-        expect(await page.locator(tag).boundingBox()).toMatchObject({ width, height: width < 600 ? 800 : 540 })
+        expect(await page.locator(tag).boundingBox()).toMatchObject({
+          width,
+          height: width < 600 ? 16 * narrowHeights[tag] : 540,
+        })
       }
     },
   )

@@ -21,6 +21,8 @@ import { dhtStyles } from './styles.ts'
  * A Kademlia distributed hash table among the page's swarm. It shows the tree of IDs, XOR distances, replicas and each lookup's hops.
  *
  * @tag swarm-dht
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips

@@ -18,6 +18,8 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * A text that every peer in the swarm can edit, even while it is offline. It shows how the replicas diverge and merge.
  *
  * @tag swarm-document
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips

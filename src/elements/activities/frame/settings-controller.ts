@@ -3,6 +3,7 @@
 import type { LitElement, PropertyDeclaration, ReactiveController } from 'lit'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { Text } from '../../../engine/core/text.ts'
+import { english } from '../../../locales/translator.ts'
 import {
   type ActivityDefinition,
   defaultSettingsOf,
@@ -53,10 +54,15 @@ export class SettingsController implements ReactiveController {
   }
 
   hostUpdate(): void {
+    const reported = this.problems
     this.problems = []
     const changes = settingsIn(this.#definition, 'page')
       .map(([name, setting]) => [name, this.#read(name, setting)] as const)
       .filter(([name, value]) => !deepEqual(value, this.values[name]))
+    for (const problem of this.problems.filter(one => !reported.some(other => deepEqual(one, other)))) {
+      const detail = { message: english(problem) }
+      this.#host.dispatchEvent(new CustomEvent('swarm-error', { detail, bubbles: true, composed: true }))
+    }
     if (changes.length === 0) return
     this.values = { ...this.values, ...Object.fromEntries(changes) }
     this.#changed(Object.fromEntries(changes))

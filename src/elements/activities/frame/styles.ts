@@ -1,7 +1,8 @@
 // Styles of the frame that all activities share, and of the controls inside it. Sizes are in em, so `--swarm-scale` enlarges
 // the whole frame.
 
-import { css } from 'lit'
+import { css, unsafeCSS } from 'lit'
+import { narrowHeights } from '../../reserved-space.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import { drawingStyles } from './drawing.ts'
 import { faultStripStyles } from './fault-strip.ts'
@@ -48,6 +49,11 @@ export const frameStyles = css`
   ${faultStripStyles}
   ${textViewStyles}
   :host { box-shadow: none !important; }
+  ${unsafeCSS(
+    Object.entries(narrowHeights)
+      .map(([tag, em]) => `:host(${tag}) .frame { --narrow-height: ${em}em; }`)
+      .join(''),
+  )}
   .frame {
     --control-text: calc(0.875 * var(--text));
     position: relative;
@@ -140,9 +146,9 @@ export const frameStyles = css`
 
   ::slotted([slot='caption']) { margin: var(--space-2) 0 0 !important; color: var(--quiet); font-size: calc(0.9375 * var(--text)); text-align: center; }
   .figure { --control-text: calc(0.875 * var(--text)); position: relative; }
-  .figure > .overview { block-size: var(--swarm-figure-height, var(--figure-height, 22em)); }
+  .figure > .overview { block-size: var(--swarm-figure-height, 22em); }
   /* The page must not move when the caption changes, so there is room for a long one. */
-  .figure > .caption { max-inline-size: 44em; min-block-size: 2lh; max-block-size: none; margin: var(--space-1) auto 0; overflow: visible; text-align: center; text-wrap: balance; }
+  .figure > .caption { max-inline-size: 44em; min-block-size: calc(2.5 * var(--text)); font-size: calc(0.9375 * var(--text)); line-height: 1.3; max-block-size: none; margin: var(--space-1) auto 0; overflow: visible; text-align: center; text-wrap: balance; }
   .describe { position: absolute; z-index: 1; inset: 0 0 auto auto; font-size: var(--small); }
   .describe:not(:focus-visible, [aria-pressed='true']) { clip-path: inset(50%); }
 
@@ -163,7 +169,7 @@ export const frameStyles = css`
   @container (width < 37.5em) {
     .frame {
       grid-template: 'top' 2.875em 'overview' calc(16.25em + var(--strip, 0em)) 'chips' auto 'main' auto 'caption' 8.75em 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
-      block-size: 50em;
+      block-size: var(--narrow-height);
       reading-flow: grid-rows;
     }
     swarm-solo-challenge { min-block-size: 50em; }
@@ -180,8 +186,8 @@ export const frameStyles = css`
     .chips button { flex: none; }
     .details { grid-area: details; padding-block: var(--space-1); }
     .presence { grid-area: presence; padding-block: 0; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
-    .figure > .overview { block-size: var(--swarm-figure-height, var(--narrow-figure-height, 17em)); }
-    .figure > .caption { min-block-size: 4lh; }
+    .figure > .overview { block-size: var(--swarm-figure-height, 17em); }
+    .figure > .caption { min-block-size: calc(4.5625 * var(--text)); font-size: var(--control-text); }
     .wide-only { display: none; }
     /* Below the caption, the button would miss a phone's first screen. */
     .caption-bar { gap: var(--space-2); align-items: start; padding: var(--space-2) 0.75em; border: 0; }

@@ -20,6 +20,8 @@ import { gossipOverviewStyles, renderGossipOverview } from './overview.ts'
  * Spreads a rumor through the page's swarm and replays it hop by hop, by rumor mongering or over libp2p's gossipsub.
  *
  * @tag swarm-gossip
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips

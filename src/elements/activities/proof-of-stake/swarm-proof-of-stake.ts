@@ -27,6 +27,8 @@ const accountStyles = css`
  * A live proof-of-stake blockchain. Peers pay and stake coins. Validators propose and attest, and are slashed if they equivocate.
  *
  * @tag swarm-proof-of-stake
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips

@@ -24,6 +24,8 @@ import { overviewStyles, renderOverview } from './overview.ts'
  * A live proof-of-work blockchain. Each peer can mine and pay, and a partition makes the chain fork.
  *
  * @tag swarm-proof-of-work
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips

@@ -22,6 +22,8 @@ import { voteStyles } from './styles.ts'
  * A Byzantine fault-tolerant vote among the peers. The result can be saved and verified.
  *
  * @tag swarm-vote
+ * @fires {CustomEvent<{ message: string }>} swarm-error - An attribute is invalid, or a button's command has failed.
+ * @slot caption - Your own caption, below the widget.
  * @csspart caption
  * @csspart card
  * @csspart chips
