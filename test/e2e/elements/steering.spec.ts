@@ -2,21 +2,10 @@
 
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
+import { builtSiteFolder } from '../build-pages.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { useSite } from './site-server.ts'
-
-const site = useSite()
-
-async function openPage(page: Page, body: string): Promise<void> {
-  const name = `steering-${test.info().testId}.html`
-  const head = '<title>Essay</title><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>'
-  await writeFile(
-    join(site.folder, name),
-    `<!doctype html><html lang="en"><meta charset="utf-8">${head}<main>${body}</main>`,
-  )
-  await page.goto(site.origin + name)
-}
 
 const essay = `<h1>Gossip</h1>
   <form><p><button commandfor="figure" command="--partition" value="3, 4">split</button>
@@ -24,11 +13,27 @@ const essay = `<h1>Gossip</h1>
   <button commandfor="figure" command="--heal">heal</button></p></form>
   <swarm-gossip id="figure" peers="4" fanout="3" compact><p slot="caption">Four peers.</p></swarm-gossip><p>Next.</p>`
 
+const mistakes = `<swarm-gossip id="figure" fanuot="1" autoplay="false" fanout="9" no-embed data-id="7" x-cloak _ngcontent-c1></swarm-gossip>
+  <button commandfor="figure" command="--spraed">typo</button>
+  <button commandfor="figure" command="--delay" value="50" data-fron="1">parameter</button>
+  <button commandfor="figure" command="--crash" value="Nobody">peer</button>
+  <button commandfor="figuer" command="--heal">target</button>`
+
+test.beforeAll(async () => {
+  const head = '<title>Essay</title><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>'
+  for (const [name, body] of Object.entries({ essay, mistakes }))
+    await writeFile(
+      join(builtSiteFolder(), `steering-${name}.html`),
+      `<!doctype html><html lang="en"><meta charset="utf-8">${head}<main>${body}</main>`,
+    )
+})
+const site = useSite()
+
 test('buttons that are pressed while a figure is still loading steer it in order', async ({ page }) => {
   let release = () => {}
   const released = new Promise<void>(resolve => (release = resolve))
-  await page.route('**/swarm-gossip*.js', route => released.then(() => route.continue()))
-  await openPage(page, essay)
+  await page.route('**/activity-*.js', route => released.then(() => route.continue()))
+  await page.goto(`${site.origin}steering-essay.html`)
   const url = page.url()
   await page.getByRole('button', { name: 'split' }).click()
   await page.getByRole('button', { name: 'spread' }).press('Enter')
@@ -51,14 +56,7 @@ test('buttons that are pressed while a figure is still loading steer it in order
 })
 
 test('explains misspelled attributes and commands, and an action that fails', async ({ page }) => {
-  await openPage(
-    page,
-    `<swarm-gossip id="figure" fanuot="1" autoplay="false" fanout="9" no-embed data-id="7" x-cloak _ngcontent-c1></swarm-gossip>
-    <button commandfor="figure" command="--spraed">typo</button>
-    <button commandfor="figure" command="--delay" value="50" data-fron="1">parameter</button>
-    <button commandfor="figure" command="--crash" value="Nobody">peer</button>
-    <button commandfor="figuer" command="--heal">target</button>`,
-  )
+  await page.goto(`${site.origin}steering-mistakes.html`)
   await expect(page.locator('#figure').getByRole('alert')).toHaveText([
     '<swarm-gossip> has no attribute named “fanuot”. Did you mean “fanout”?',
     'autoplay="false" turns the setting on. To turn it off, remove the attribute.',
