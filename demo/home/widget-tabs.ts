@@ -3,7 +3,7 @@
 // shows a select instead of the tabs.
 
 import { html, nothing, render } from 'lit'
-import { acquireSwarm } from '../../src/elements/activities/frame/page-swarm-controller.ts'
+import { acquireSwarm, siteSwarm } from '../../src/elements/activities/frame/swarm-request.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { msg } from '../../src/engine/core/text.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'
@@ -103,7 +103,7 @@ export async function showWidgetTabs(t: Translator, listener: WidgetListener): P
 
   const uiTranslator = await loadTranslator(language, 'ui')
   const followSwarm = async () => {
-    const { value: swarm, release } = await acquireSwarm('', uiTranslator)
+    const { value: swarm, release } = await acquireSwarm(siteSwarm, uiTranslator)
     swarm.subscribe(() => {
       const { members } = swarm.view
       for (const member of members) member.widgets.forEach(start)
@@ -131,6 +131,7 @@ function createPanel(kind: string): HTMLElement {
   panel.setAttribute('role', 'tabpanel')
   panel.setAttribute('aria-labelledby', `tab-${kind}`)
   const widget = panel.appendChild(document.createElement(`swarm-${kind}`))
+  widget.setAttribute('loading', 'eager') // Other tabs need this page's peers in a hidden panel too.
   widget.toggleAttribute('autoplay', kind === 'gossip')
   loadElement(widget.localName).catch(reportError)
   return panel

@@ -213,11 +213,12 @@ function shortenImports(
       const target = bundle[posix.join('assets', constantTextOf(source) ?? '')]
       if (target?.type !== 'chunk') return
       const direct = importWithoutFacade(target)
-      const isActivity = /src\/elements\/activities\/.*swarm-[\w-]+\.ts/.test(target.facadeModuleId ?? '')
-      if (direct === null && !isActivity) return
-      // An activity would find its network code only after it has started. The import that uses a file reports its errors.
+      const tag = /src\/elements\/activities\/.*(swarm-[\w-]+)\.ts/.exec(target.facadeModuleId ?? '')?.[1]
+      if (direct === null && tag === undefined) return
+      // An activity in view would find its network code only after it has started. The import that uses a file reports its errors.
       const files = JSON.stringify(activityFiles.map(file => `./${posix.basename(file)}`))
-      const preload = isActivity ? `for(const file of ${files})import(file).catch(()=>{});` : ''
+      const isInView = `[...document.querySelectorAll("${tag}:not([challenge])")].some(one=>one.getClientRects()[0]?.top<innerHeight)`
+      const preload = tag !== undefined ? `if(${isInView})for(const file of ${files})import(file).catch(()=>{});` : ''
       const call = `__import${functions.length}()`
       functions.push(`function ${call}{const result=${direct ?? code.slice(start, end)};${preload}return result}`)
       code = code.slice(0, start) + call.padEnd(end - start) + code.slice(end)

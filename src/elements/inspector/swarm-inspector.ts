@@ -10,6 +10,7 @@ import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { personColorStyles } from '../shared/person-colors.ts'
+import { textAttribute } from '../shared/text-attribute.ts'
 import { VisibilityController } from '../shared/visibility-controller.ts'
 import { renderDetails } from './details.ts'
 import { NetworkMap } from './map.ts'
@@ -36,6 +37,7 @@ export class SwarmInspector extends LitElement {
   static override readonly styles = [baseStyles, personColorStyles, inspectorStyles]
   static override readonly properties = {
     room: { attribute: false },
+    swarm: textAttribute,
     source: { attribute: false },
     timelinePeer: { attribute: false },
     isPaused: { attribute: false },
@@ -44,6 +46,8 @@ export class SwarmInspector extends LitElement {
 
   /** The room to inspect, from `joinRoom`. Defaults to the room of a `<swarm-room>` in the same document or shadow root. */
   declare room: RoomWithServices | null
+  /** The `swarm` of the page's activities to inspect instead of a room. */
+  declare swarm: string
   /** Replaces `room` for a page that runs several peers, or that injects faults. A new object starts a new capture. @internal */
   declare source: InspectorSource | null
   /** Setting it opens the timeline of the link between this page's own peer and that one. @internal */
@@ -76,10 +80,12 @@ export class SwarmInspector extends LitElement {
   /** The list was paused for a selected message, rather than by its button. */
   #isPausedBySelection = false
   #followsNewest = true
+  #namedSwarm = new AbortController()
 
   constructor() {
     super()
     this.room = null
+    this.swarm = ''
     this.source = null
     this.timelinePeer = null
     this.isPaused = false
@@ -98,6 +104,7 @@ export class SwarmInspector extends LitElement {
   }
 
   protected override willUpdate(changes: PropertyValues): void {
+    if (changes.has('swarm')) void this.#followSwarm()
     if (changes.has('room') || changes.has('source')) this.#close()
     const source =
       this.#inspection || !this.isConnected ? null : (this.source ?? (this.room && sourceOfRoom(this.room)))
@@ -114,6 +121,15 @@ export class SwarmInspector extends LitElement {
     const rows = this.#find('.rows')
     if (rows?.clientHeight) this.#followsNewest = rows.scrollHeight - rows.scrollTop - rows.clientHeight < 8
     this.#view = this.#inspection && !this.isInBackground ? this.#viewOf(this.#inspection) : null
+  }
+
+  async #followSwarm(): Promise<void> {
+    this.#namedSwarm.abort()
+    if (this.swarm === '') return
+    this.#namedSwarm = new AbortController()
+    const { signal } = this.#namedSwarm
+    const { followNamedSwarm } = await import('./named-swarm.ts')
+    if (!signal.aborted) followNamedSwarm(this, this.#language, signal)
   }
 
   protected override render(): TemplateResult | typeof nothing {

@@ -16,7 +16,10 @@ const addressLengthMax = 200
 const shownLengthMax = 60
 
 export interface RoomAttributes
-  extends Pick<PageRoomSettings, 'purpose' | 'room' | 'roomKey' | 'owner' | 'ignoresLink' | 'startsPrivate'> {
+  extends Pick<
+    PageRoomSettings,
+    'purpose' | 'room' | 'roomKey' | 'owner' | 'ignoresLink' | 'startsPrivate' | 'site' | 'isTemporary'
+  > {
   readonly password?: string
   readonly relays?: string
   /** `anywhere`, or empty. */

@@ -9,7 +9,6 @@ import { ancestorsOf, isHidden, slideSelector, watchSurroundings } from './surro
 /** The attributes that take one of a few values. An element validates its other attributes itself. */
 const allowedValues: Readonly<Record<string, readonly string[]>> = {
   theme: ['light', 'dark'],
-  peers: Array.from({ length: 12 }, (_, index) => `${index + 1}`),
   'run-on': ['tabs', 'devices', 'off'],
   keys: ['on', 'off'],
   links: ['on', 'off'],

@@ -5,13 +5,16 @@ import { isHidden, watchSurroundings } from './surroundings.ts'
 
 export class VisibilityController implements ReactiveController {
   readonly #host: LitElement
-  readonly #observer = new IntersectionObserver(entries => this.#update(entries.at(-1)!.isIntersecting))
+  readonly #observer: IntersectionObserver
   #connection = new AbortController()
   #isInViewport = false
   #isHidden = false
 
-  constructor(host: LitElement) {
+  /** The element counts as in the viewport once at least the share `threshold` of it is. */
+  constructor(host: LitElement, threshold = 0) {
+    const isIn = (entry: IntersectionObserverEntry) => entry.isIntersecting && entry.intersectionRatio >= threshold
     this.#host = host
+    this.#observer = new IntersectionObserver(entries => this.#update(isIn(entries.at(-1)!)), { threshold })
     host.addController(this)
   }
 

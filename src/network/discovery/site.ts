@@ -14,6 +14,12 @@ export function siteOfPage(): string {
   return URL.canParse(folder, baseUrlOfPage()) ? new URL(folder, baseUrlOfPage()).href : ''
 }
 
+/**
+ * Whether a page that is opened at this URL ends up in the same folder, and therefore in the same site. A host may redirect
+ * `/page` to `/page/`, and JupyterLab moves a second tab from `/lab/tree/…` to `/lab/workspaces/…`.
+ */
+export const keepsItsFolder = ({ pathname }: Pick<URL, 'pathname'>): boolean => /(\/|\.html?)$/.test(pathname)
+
 /** A relay names the site of its pages after its Ed25519 peer ID, so a relay with a new key serves a new site. */
 export const isRelayId = (site: string): boolean => /^12D3KooW[1-9A-HJ-NP-Za-km-z]{44}$/.test(site)
 

@@ -3,7 +3,7 @@
 //
 //   https://school.example/slides.html#/3?room=team&site=school&relay=%2Frelay
 
-import { relaysOfPage, siteOfPage } from '../discovery/site.ts'
+import { keepsItsFolder, relaysOfPage, siteOfPage } from '../discovery/site.ts'
 import { isRoomKey } from './room-key.ts'
 import { sharedPageUrl } from './shared-page-url.ts'
 
@@ -96,7 +96,7 @@ export function linkToPage(page: URL, address: RoomAddress, options: RoomLinkOpt
   // The key comes early, because a link that has lost it would lead to the open room of the same name.
   if (key !== undefined) fields.set(keyField, key)
   // Node can only use a link that has a relay, and has no page to take the site from.
-  if (relays.length > 0 || site !== siteImpliedBy(page.href)) fields.set('site', site)
+  if (relays.length > 0 || site !== siteImpliedBy(page.href) || !keepsItsFolder(page)) fields.set('site', site)
   for (const relay of relays) fields.append('relay', relativeToPage(new URL(relay)))
   if (meet !== undefined) fields.set('meet', meet)
   if (owner !== undefined) fields.set('owner', owner)

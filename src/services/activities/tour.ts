@@ -64,6 +64,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     null
   #selected: PeerId | undefined
   #isShown = false
+  #isWatched = true
 
   protected constructor(swarm: PageSwarm, openSession: (host: ActivityHost) => Session) {
     this.swarm = swarm
@@ -142,9 +143,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return this.#isShown
   }
 
-  /** The members of the swarm that have this activity open. */
+  /** The members of the swarm that have this activity open. In a figure, none of them stands for the reader. */
   directory(t: Translator): PeerDirectory {
-    const present = this.swarm.view.members.filter(({ widgets }) => widgets.includes(this.session.definition.kind))
+    const { definition, isFigure } = this.session
+    const present = this.swarm.view.members
+      .filter(({ widgets }) => widgets.includes(definition.kind))
+      .map(member => (isFigure && member.place === 'you' ? { ...member, place: 'page' as const } : member))
     const cutOff = this.#cutOffAmong(present)
     const members = present.map(member => (cutOff.includes(member.id) ? { ...member, isOnline: false } : member))
     const { active } = this.swarm.faults
@@ -174,6 +178,13 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     this.session.setShowsOverview(isShown)
     // An element calls this while it renders, which is no time to update the others.
     if (isShown) queueMicrotask(() => this.swarm.markSelected(this.#selected))
+  }
+
+  /** Nothing plays by itself while the reader has scrolled elsewhere. */
+  setWatched(isWatched: boolean): void {
+    if (isWatched === this.#isWatched) return
+    this.#isWatched = isWatched
+    this.session.refresh()
   }
 
   /** Whether there is a partition that this page can heal. In a public swarm, another visitor's does not count. */
@@ -229,6 +240,10 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     clearTimeout(this.#stall?.timer)
     this.#notices.stopTimer()
     this.session.close()
+  }
+
+  protected get isWatched(): boolean {
+    return this.#isWatched
   }
 
   protected get t(): Translator {

@@ -80,6 +80,20 @@ export function thisBrowserTab(): BrowserTab {
   }
 }
 
+/** For peers that no other tab knows about. */
+export const isolatedTab: BrowserTab = {
+  locks: { acquire: async () => () => {} },
+  canOpenTab: false,
+  isClosable: false,
+  nameIndex: 0,
+  claimName() {},
+  remembered: () => null,
+  remember() {},
+  listen: () => () => {},
+  open() {},
+  close() {},
+}
+
 /** A tab's right to run one peer. */
 export interface Lease {
   readonly peer: BrowserPeer
@@ -144,7 +158,7 @@ export class BrowserPeers {
     this.#post = tab.listen(`${key} peers`, data => this.#receive(data), this.#closed.signal)
     const remembered = tab.remembered(`${key} own peer`)
     const isNewVisit = initialCount !== null && remembered === null
-    for (let number = 0; number < peersMax; number++) {
+    for (let number = 0; tab !== isolatedTab && number < peersMax; number++) {
       const saved = load('localStorage', this.#keyOf(number), browserPeer)
       if (saved?.number !== number) continue
       if (isNewVisit) saveText('localStorage', this.#keyOf(number), '')
@@ -247,7 +261,7 @@ export class BrowserPeers {
   #update(peer: BrowserPeer): void {
     this.#peers.set(peer.number, peer)
     if (peer.number === this.own?.number) this.own = peer
-    save('localStorage', this.#keyOf(peer.number), peer)
+    if (this.#options.tab !== isolatedTab) save('localStorage', this.#keyOf(peer.number), peer)
     this.#post({ type: 'changed', peer, faults: [] })
   }
 

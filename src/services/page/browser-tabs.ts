@@ -3,7 +3,7 @@
 
 import { bool, enumOf, type Infer, list, record, textOf, uint } from '../../engine/core/schema.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
-import { isReturnVisit, openedUrl } from './page-link.ts'
+import { isReturnVisit, openedUrl, pagePathOf } from './page-link.ts'
 import { load, save } from './web-storage.ts'
 
 const groupKey = 'tabswarm tab group'
@@ -52,7 +52,7 @@ export const canOpenWindow = (): boolean =>
 export function openTab(url: string, { asWindow = false } = {}): void {
   const opening = {
     group: tabGroup()?.id ?? startLeading(),
-    path: new URL(url, location.href).pathname,
+    path: pagePathOf(new URL(url, location.href).href),
     atMs: Date.now(),
   }
   save('localStorage', openingKey, [...recentOpenings(), opening].slice(-openingTabsMax))
@@ -87,7 +87,7 @@ function startLeading(): string {
 export function joinGroupOfOpener(): void {
   if (history.length > 1 || membership() !== null || isReturnVisit()) return
   const openings = recentOpenings()
-  const index = openings.findIndex(({ path }) => path === new URL(openedUrl()).pathname)
+  const index = openings.findIndex(({ path }) => path === pagePathOf(openedUrl()))
   const [own] = index === -1 ? [] : openings.splice(index, 1)
   if (own === undefined) return
   save('localStorage', openingKey, openings)

@@ -8,11 +8,21 @@ import { loadText, saveText } from './web-storage.ts'
 /** How the fragment of a link to a lab's run begins. */
 export const shareLinkPrefix = '#swarm-lab='
 
-/** What a page uses a room for: its activities, a `<swarm-room>`, its documents, a class, or the live run of a named lab. */
-export type RoomPurpose = 'swarm' | 'room' | 'documents' | 'class' | `lab ${string}`
+/**
+ * What a page uses a room for: the site's swarm, a named swarm of the page, a `<swarm-room>`, its documents, a class, or the
+ * live run of a named lab.
+ */
+export type RoomPurpose = 'swarm' | `swarm ${string}` | 'room' | 'documents' | 'class' | `lab ${string}`
+
+/** Hosts redirect between `/page`, `/page/` and `/page.html`, and JupyterLab moves every further tab to a workspace. */
+export const pagePathOf = (url: string): string =>
+  new URL(url).pathname.replace(/\/workspaces\/[^/]+/, '').replace(/(\/index)?\.html$|\/$/, '')
+
+/** Tells this page from the origin's other pages. A course platform's pages differ only in their query. */
+export const pageAddress = (): string => pagePathOf(location.href) + location.search
 
 const namesRoom = (url: string) => URL.canParse(url) && splitFragment(convertOldLink(url)).fields.has('room')
-const isOfThisPage = (url: string) => new URL(url).pathname === new URL(location.href).pathname
+const isOfThisPage = (url: string) => pagePathOf(url) === pagePathOf(location.href)
 
 const navigationEntry = () => performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined
 
@@ -57,12 +67,13 @@ export const pageLinkFields = (): URLSearchParams => splitFragment(convertOldLin
 export function pageLinkFor(purpose: RoomPurpose): RoomAddress | null {
   const linked = linkedUrl()
   // Activities join without a click and never used this parameter, so on their page it probably means something else.
-  if (purpose === 'swarm') linked.searchParams.delete('room')
+  if (purpose.startsWith('swarm')) linked.searchParams.delete('room')
   const link = convertOldLink(linked)
   const { fields } = splitFragment(link)
   const isForClass = fields.get('room') === 'class' && fields.has('owner')
-  const addressee = isForClass ? 'class' : fields.has('lab') ? `lab ${fields.get('lab')}` : null
-  const isForAnyone = addressee === null && purpose !== 'class' && !purpose.startsWith('lab ')
+  const kind = ['lab', 'swarm'].find(field => fields.has(field))
+  const addressee = isForClass ? 'class' : kind === undefined ? null : `${kind} ${fields.get(kind)}`
+  const isForAnyone = addressee === null && ['swarm', 'room', 'documents'].includes(purpose)
   return isForAnyone || addressee === purpose ? parseRoomLink(link.href) : null
 }
 

@@ -8,7 +8,7 @@ import { EventEmitter } from '../../network/base/async/event-emitter.ts'
 import { browserLocks } from '../../network/base/identity/cross-tab-lock.ts'
 import { randomId } from '../../network/base/identity/random-id.ts'
 import { statusOfError } from '../../network/discovery/relay-status.ts'
-import { baseUrlOfPage, relaysOfPage, siteOfClass, siteOfPage } from '../../network/discovery/site.ts'
+import { baseUrlOfPage, keepsItsFolder, relaysOfPage, siteOfClass, siteOfPage } from '../../network/discovery/site.ts'
 import { linkToPage, pageOfLink, type RoomAddress, RoomLinkError } from '../../network/room/link.ts'
 import type { Room } from '../../network/room/room.ts'
 import { isRoomKey, newRoomKey } from '../../network/room/room-key.ts'
@@ -67,6 +67,10 @@ export interface PageRoomSettings {
   readonly publicServers: 'use' | 'ask' | null
   readonly owner?: OwnerKey | string
   readonly ignoresLink?: boolean
+  /** Replaces the page's site. A link's site still takes precedence. */
+  readonly site?: string
+  /** A new room that no other tab can find, and that saves nothing. */
+  readonly isTemporary?: boolean
   /** Even a named room contacts no server until `share` is called. */
   readonly startsPrivate?: boolean
   readonly joinOptions: Pick<CommonJoinOptions, 'nostrRelays' | 'iceServers' | 'iceTransportPolicy'>
@@ -80,6 +84,7 @@ export const pageRoomOf = (room: Room): PageRoom => pageRooms.get(room)!
 export class PageRoom {
   /** The visitor's own room. It has a random name and key, and is private to the browser until they invite someone. */
   readonly isOwn: boolean
+  readonly isTemporary: boolean
   readonly hasStorage = save('localStorage', 'tabswarm storage check', true)
   /** Prefixes everything that is stored about this room. */
   readonly key: string
@@ -87,6 +92,7 @@ export class PageRoom {
   isNewVisit = false
   readonly #settings: PageRoomSettings
   readonly #link: RoomAddress | null
+  readonly #site: string
   readonly #wantsPublicServers: boolean
   readonly #rooms = new Set<Room>()
   readonly #events = new EventEmitter<{ change: undefined }>()
@@ -106,7 +112,11 @@ export class PageRoom {
     this.#link = room === '' || link?.room === room ? link : null
     this.#name = room || (this.#link?.room ?? '')
     this.#roomKey = this.#link?.key
-    const ownKey = `tabswarm ${purpose} ${this.#siteFor(siteOfPage())} `
+    // A link's site names the stored data too, because the tab that it opens may have been redirected to another folder.
+    const site = this.#link?.site ?? settings.site ?? siteOfPage()
+    this.#site = purpose === 'class' ? siteOfClass(site) : site
+    this.isTemporary = settings.isTemporary === true
+    const ownKey = `tabswarm ${purpose} ${this.#site} `
     const own = loadOwnRoom(ownKey)
     const isLinkToOwn = link?.room === own?.room && (password !== '' || link?.key === own?.roomKey)
     this.isOwn = room === '' && (link === null || isLinkToOwn)
@@ -119,6 +129,11 @@ export class PageRoom {
   /** Contacts nobody yet. Throws `RoomLinkError` if the page's link is damaged. */
   static async open(settings: PageRoomSettings): Promise<PageRoom> {
     const opened = new PageRoom(settings)
+    if (opened.isTemporary) {
+      opened.#name = randomId()
+      opened.isNewVisit = true
+      return opened
+    }
     const resumedReach = opened.isOwn ? await opened.#openOwnRoom() : null
     const isPrivate = settings.startsPrivate || (opened.#link === null ? opened.isOwn : opened.#link.meet === 'tabs')
     opened.#apply(resumedReach ?? (isPrivate ? 'browser' : opened.#sharedReach))
@@ -173,8 +188,8 @@ export class PageRoom {
       ...(key !== undefined && { key }),
       hasPassword: this.needsPassword || password !== undefined,
     }
-    const [kind, lab = ''] = purpose.split(/ (.*)/s)
-    return linkToPage(page, address, { fields: kind === 'lab' ? { lab } : {} })
+    const [kind = '', name] = purpose.split(/ (.*)/s)
+    return linkToPage(page, address, { fields: name === undefined ? {} : { [kind]: name } })
   }
 
   /** The link for another tab, which has to stay on this page's origin to count as the same browser. */
@@ -182,8 +197,14 @@ export class PageRoom {
     return this.linkTo(new URL(location.href))
   }
 
+  /** Whether the page's own address would lead another tab to a different room, or not to this one alone. */
+  get needsTabLink(): boolean {
+    const isSiteRoom = this.isOwn && this.#site === siteOfPage() && !pageLinkFields().has('swarm')
+    return !isSiteRoom || !this.hasStorage || !keepsItsFolder(location)
+  }
+
   /** Adds a member. A page can run several, each with its own `identity` label. */
-  async join(identity: Pick<CommonJoinOptions, 'identity' | 'superseded'> = {}): Promise<RoomWithServices> {
+  async join(identity: Pick<CommonJoinOptions, 'identity' | 'superseded' | 'seed'> = {}): Promise<RoomWithServices> {
     if (this.needsPassword) throw new RoomLinkError('needs-password', 'The link is for a room with a password.')
     const { joinRoom } = await import('../join-room.ts')
     const { joinOptions, owner = this.#link?.owner } = this.#settings
@@ -196,7 +217,7 @@ export class PageRoom {
       ...identity,
       ...(owner !== undefined && { owner }),
       ...this.#secret,
-      ...(!this.hasStorage && { storage: 'memory' }),
+      ...((!this.hasStorage || this.isTemporary) && { storage: 'memory' }),
     })
     pageRooms.set(room, this)
     trackConnectionStatus(room, this.#settings.purpose)
@@ -204,7 +225,8 @@ export class PageRoom {
     room.signal.addEventListener('abort', () => this.#rooms.delete(room))
     if (this.#reach !== reachAtStart) void this.#updateServers(room)
     // If the first tab closes, this one takes over, so that the next tab does not look like a new visit.
-    if (this.isOwn) watchReachability(room, (_, isReachable) => isReachable || void this.#claimLock(takeOverMs))
+    if (this.isOwn && !this.isTemporary)
+      watchReachability(room, (_, isReachable) => isReachable || void this.#claimLock(takeOverMs))
     return room
   }
 
@@ -235,15 +257,7 @@ export class PageRoom {
     this.#otherTabs?.close()
     this.#otherTabs = null
     this.#dropLock()
-    if (this.isOwn) save('sessionStorage', `${this.key} visit`, false)
-  }
-
-  get #site(): string {
-    return this.#siteFor(this.#link?.site ?? siteOfPage())
-  }
-
-  #siteFor(site: string): string {
-    return this.#settings.purpose === 'class' ? siteOfClass(site) : site
+    if (this.isOwn && !this.isTemporary) save('sessionStorage', `${this.key} visit`, false)
   }
 
   /** A room has a key or a password, never both. A link cannot replace the one that the page has set. */

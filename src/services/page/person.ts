@@ -68,6 +68,14 @@ export function generatedProfile(index: number, animals: readonly string[], { is
   return { name: `${free.at((index - 1) % free.length)}${suffix}`, color: (number + index) % colorCount }
 }
 
+/** The profile of a peer that an author's text may refer to. It does not depend on who the user is. */
+export function fixedProfile(index: number, names: readonly string[], animals: readonly string[]): Profile {
+  const free = animals.filter(animal => names.every(name => name.toLowerCase() !== animal.toLowerCase()))
+  const round = Math.floor((index - names.length) / free.length)
+  const name = names[index] ?? `${free[(index - names.length) % free.length]}${round > 0 ? round + 1 : ''}`
+  return { name, color: index % colorCount }
+}
+
 export function personProfile(animals: readonly string[]): Profile {
   const { name, number } = generatedPerson(animals)
   return { name: personName() || name, color: number % colorCount }

@@ -24,8 +24,8 @@ export class RelayKeyTracker {
     // A class keeps its room, so a new key is news only to a tab that was in it.
     this.#area = purpose === 'class' ? 'sessionStorage' : 'localStorage'
     this.#storageKey = `tabswarm site of ${purpose} at ${this.#relayUrl}`
-    // A lab saves nothing that a later visit would miss, and an old link still leads to its old room.
-    const isAffected = purpose === 'class' || (!purpose.startsWith('lab ') && roomSite === this.#pageSite)
+    // A lab or a figure saves nothing that a later visit would miss, and an old link still leads to its old room.
+    const isAffected = purpose === 'class' || (!purpose.includes(' ') && roomSite === this.#pageSite)
     if (this.#relayUrl === null || !isAffected) return
     const remembered = loadText(this.#area, this.#storageKey)
     this.#wasDifferent = isRelayId(remembered) && remembered !== this.#pageSite

@@ -15,6 +15,12 @@ import { deviceKind, type SwarmWindow } from './windows.ts'
 /** A full mesh of twelve takes 132 of the 500 peer connections that Chromium allows a process. */
 export const localPeersMax = 12
 
+/** The peers that an author has asked for. Those without a name get the same generated one for every reader. */
+export interface StartingPeers {
+  readonly count?: number
+  readonly names: readonly string[]
+}
+
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
   /** The lowest ID among its browser's peers, which therefore share a window on other devices. */

@@ -1,4 +1,4 @@
-// The swarm that all widgets on a page share: the tab's own peer, and the browser's stand-ins that run on this page. Each
+// A swarm as one page runs it: the tab's own peer, and the browser's stand-ins that run on this page. Each
 // one is a full room member with its own identity and WebRTC connections. Activities run in a subroom, where faults apply.
 
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -11,10 +11,18 @@ import { randomInteger } from '../../network/base/identity/random-id.ts'
 import type { Records } from '../../network/room/records/records.ts'
 import type { RoomWithServices } from '../join-room.ts'
 import { canReach, watchReachability } from '../reachability.ts'
-import { type BrowserPeer, BrowserPeers, type BrowserTab, type Lease, thisBrowserTab } from './browser-peers.ts'
+import {
+  type BrowserPeer,
+  BrowserPeers,
+  type BrowserTab,
+  isolatedTab,
+  type Lease,
+  thisBrowserTab,
+} from './browser-peers.ts'
 import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
 import {
+  fixedProfile,
   generatedProfile,
   onProfileChange,
   type Profile,
@@ -33,6 +41,7 @@ import {
   type MemberRecord,
   memberRecord,
   membersOfSwarm,
+  type StartingPeers,
   type SwarmMember,
   type SwarmView,
   viewOfSwarm,
@@ -55,14 +64,14 @@ const subrooms = new WeakMap<RoomWithServices, Subroom>()
 const swarms = new ReferenceCountedMap<PageSwarm>()
 const closeSwarm = (swarm: PageSwarm) => swarm.close()
 
-/** Widgets with the same `key` share a swarm. New peers are named after `animals`. The first widget sets `peerCount`. */
+/** Widgets with the same `key` share a swarm. Without `starting`, the first peer is the user, and the others are named after `animals`. */
 export const acquirePageSwarm = (
   key: string,
   openRoom: () => Promise<PageRoom>,
   animals: readonly string[],
-  peerCount?: number,
+  starting: StartingPeers | null,
 ): Promise<CountedReference<PageSwarm>> =>
-  swarms.acquire(key, async attempt => attempt.hold(new PageSwarm(await openRoom(), animals, peerCount), closeSwarm))
+  swarms.acquire(key, async attempt => attempt.hold(new PageSwarm(await openRoom(), animals, starting), closeSwarm))
 
 /** Shows a room that the page has joined by other means. The page's member is the only local peer, and `profile` numbers its tab. */
 export const acquireSwarmOfRoom = (
@@ -83,6 +92,8 @@ export class PageSwarm {
   /** Why the latest attempt to start a peer failed. */
   error: unknown = null
   readonly #animals: readonly string[]
+  /** Null if the peers are named after the user. A guest's always are. */
+  readonly #fixedNames: readonly string[] | null
   readonly #peers = new Map<LocalPeer, Records<MemberRecord>>()
   readonly #tab: BrowserTab
   readonly #device = thisDeviceKind()
@@ -112,12 +123,13 @@ export class PageSwarm {
   constructor(
     pageRoom: PageRoom | null,
     animals: readonly string[],
-    peerCount = defaultPeerCount,
-    tab = thisBrowserTab(),
+    starting: StartingPeers | null = null,
+    tab = pageRoom?.isTemporary ? isolatedTab : thisBrowserTab(),
   ) {
     const { signal } = this.#closed
     this.pageRoom = pageRoom
     this.#animals = animals
+    this.#fixedNames = (pageRoom?.isOwn && starting?.names) || null
     this.#tab = tab
     this.faults = new SwarmFaults(pageRoom?.isPublic === false)
     this.faults.subscribe(() => this.#applyFaults())
@@ -127,15 +139,14 @@ export class PageSwarm {
     )
     if (pageRoom === null) return
     pageRoom.subscribe(() => this.#notify())
-    const isValid = Number.isInteger(peerCount) && peerCount >= 1 && peerCount <= localPeersMax
+    const count = starting?.count ?? defaultPeerCount
     this.#hasLookedAround = pageRoom.isNewVisit
-    this.#claimPeers(pageRoom, pageRoom.isNewVisit ? (isValid ? peerCount : defaultPeerCount) : null)
+    this.#claimPeers(pageRoom, pageRoom.isNewVisit ? count : null)
     listenForPageClose()
     // The browser may keep the page for its Back button, but other tabs need its stand-ins in the meantime.
     globalThis.addEventListener?.('pagehide', () => this.#browser?.close({ atOnce: true }), { signal })
-    globalThis.addEventListener?.('pageshow', ({ persisted }) => persisted && this.#claimPeers(pageRoom, null), {
-      signal,
-    })
+    const resume = () => this.#claimPeers(pageRoom, pageRoom.isTemporary ? count : null)
+    globalThis.addEventListener?.('pageshow', ({ persisted }) => persisted && resume(), { signal })
   }
 
   borrow(room: RoomWithServices, profile?: TabProfile): this {
@@ -244,8 +255,7 @@ export class PageSwarm {
     const { pageRoom } = this
     if (pageRoom === null) return
     // The new tab finds the visitor's own swarm in storage, which keeps its secret out of the address bar.
-    const isInStorage = pageRoom.isOwn && pageRoom.hasStorage
-    this.#tab.open(isInStorage ? (globalThis.location?.href ?? '') : pageRoom.tabLink, options)
+    this.#tab.open(pageRoom.needsTabLink ? pageRoom.tabLink : (globalThis.location?.href ?? ''), options)
   }
 
   /** Starts a lost peer from its disk: in a new tab, or as a stand-in if this page cannot open one. */
@@ -287,9 +297,9 @@ export class PageSwarm {
       key,
       tab: this.#tab,
       initialCount,
-      preferred: isOwn ? this.#tab.nameIndex : 0,
+      preferred: isOwn && this.#fixedNames === null ? this.#tab.nameIndex : 0,
       replacesClosedTabs: !isOwn,
-      profileOf: number => generatedProfile(number, this.#animals, { isShort: isOwn }),
+      profileOf: number => this.#fixedProfile(number) ?? generatedProfile(number, this.#animals, { isShort: isOwn }),
       run: lease => this.#run(pageRoom, lease),
       isPresent: ({ id }) => id !== null && this.#canReach(id),
       faultsOf: ({ id }) => (id === null ? [] : this.faults.ownFaultsOf(id)),
@@ -334,9 +344,13 @@ export class PageSwarm {
     return this.#browser?.all.find(peer => peer.id === id)
   }
 
-  /** The first peer is the person, whose name can change. */
+  #fixedProfile(number: number): Profile | null {
+    return this.#fixedNames && fixedProfile(number, this.#fixedNames, this.#animals)
+  }
+
+  /** Unless the names are fixed, the first peer is the person, whose name can change. */
   #profileOf({ number, name, color }: BrowserPeer): Profile {
-    return number === 0 ? personProfile(this.#animals) : { name, color }
+    return this.#fixedProfile(number) ?? (number === 0 ? personProfile(this.#animals) : { name, color })
   }
 
   /** Runs a peer for as long as this tab holds its lock. */
@@ -344,10 +358,16 @@ export class PageSwarm {
     const { number } = peer
     const browser = this.#browser
     const isVisitor = number === browser?.own?.number
-    const room = await pageRoom.join({ identity: number === 0 ? 'swarm' : `swarm ${number}`, superseded })
+    const room = await pageRoom.join({
+      identity: number === 0 ? 'swarm' : `swarm ${number}`,
+      superseded,
+      // IDs decide where a DHT stores a key, so every reader of a figure gets the same ones. Nobody else can enter its room.
+      ...(pageRoom.isTemporary && { seed: new Uint8Array(32).fill(number + 1) }),
+    })
     if (ended.aborted) return await room.leaveAtOnce()
-    if (isVisitor && pageRoom.isOwn) this.#tab.claimName(number)
-    const profile = () => (isVisitor ? profileIn({ tabIndex: number }, this.#animals, peer) : this.#profileOf(peer))
+    const isUser = isVisitor && this.#fixedNames === null
+    if (isUser && pageRoom.isOwn) this.#tab.claimName(number)
+    const profile = () => (isUser ? profileIn({ tabIndex: number }, this.#animals, peer) : this.#profileOf(peer))
     showNameIn(room, () => profile().name)
     watchReachability(room, (id, isReachable) => void this.#reachabilityChanged(id, isReachable))
     const local = this.#addPeer(room, (pageRoom.isOwn ? 0 : firstGuestNumber) + number, profile(), isVisitor)
@@ -398,7 +418,7 @@ export class PageSwarm {
 
   #addPeer(room: RoomWithServices, number: number, { color }: Profile, isVisitor: boolean): LocalPeer {
     this.#sameBrowserPeers.add(room.self)
-    if (isVisitor) this.#names = new KnownNames(room)
+    if (isVisitor && !this.pageRoom?.isTemporary) this.#names = new KnownNames(room)
     const records = room.records('swarm member', memberRecord)
     this.#crashed.delete(room.self)
     const { faults } = this

@@ -31,13 +31,19 @@ const pageWith = (body: string) =>
 
 let site: ServedSite
 test.beforeAll(async () => {
-  await writeFile(join(builtSiteFolder(), 'widgets.html'), pageWith(tags.map(tag => `<${tag}></${tag}>`).join('')))
+  await writeFile(
+    join(builtSiteFolder(), 'widgets.html'),
+    pageWith(tags.map(tag => `<${tag} loading="eager"></${tag}>`).join('')),
+  )
   await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
   await writeFile(join(builtSiteFolder(), 'router.js'), `history.replaceState(null, '', '#/1')`)
   const deck = '<script src="./router.js"></script><swarm-lab protocol="ping"></swarm-lab>'
   await writeFile(join(builtSiteFolder(), 'deck.html'), pageWith(deck))
   for (const tag of tags) await writeFile(join(builtSiteFolder(), `${tag}.html`), pageWith(`<${tag}></${tag}>`))
-  await writeFile(join(builtSiteFolder(), 'settings.html'), pageWith('<swarm-gossip fanout="3"></swarm-gossip>'))
+  await writeFile(
+    join(builtSiteFolder(), 'settings.html'),
+    pageWith('<swarm-gossip fanout="3" swarm="shared"></swarm-gossip>'),
+  )
   site = await serveSite()
 })
 test.afterAll(() => site.close())
@@ -103,7 +109,10 @@ test('an activity that takes over from a copy runs with its own settings', async
   const fanout = page.getByRole('status', { name: 'Fanout' })
   await expect(nextButtonOn(page)).toHaveAttribute('aria-disabled', 'false')
   await expect(fanout).toHaveText('3')
-  await page.evaluate(() => document.body.append(Object.assign(document.createElement('swarm-gossip'), { fanout: 1 })))
+  await page.evaluate(() =>
+    document.body.append(Object.assign(document.createElement('swarm-gossip'), { fanout: 1, swarm: 'shared' })),
+  )
+  await page.locator('swarm-gossip').last().scrollIntoViewIfNeeded()
   await page.getByRole('button', { name: 'Run it here' }).click()
   await page.locator('swarm-gossip').last().locator('[part=next][aria-disabled=false]').click()
   await expect(page.getByText('Started here.')).toBeVisible()
@@ -114,6 +123,8 @@ test('with a room, every tab is exactly one peer', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const tab of tabs) await tab.goto(`${site.origin}widget-room.html`)
   for (const tab of tabs) await expectFullMesh(tab, 2)
+  await expect(statusesOn(tabs[0]!)).toHaveText('2 peers, no relay')
+  await expect(tabs[0]!.getByRole('alert')).toContainText('Only this browser’s tabs can join the room “cs101”')
 })
 
 test('without WebRTC, the peers use a BroadcastChannel and say so', async ({ page }) => {

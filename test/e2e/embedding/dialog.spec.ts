@@ -191,7 +191,7 @@ test.describe('on a page', () => {
     await openPage(page, script, tags.map(tag => `<swarm-${tag}></swarm-${tag.split(' ')[0]}>`).join(''))
     await expect(page.getByRole('alert')).toContainText([
       /no element named swarm-gosip\. Use .*swarm-gossip/,
-      /peers="40" is invalid, so it is ignored\. Use 1, .* or 12/,
+      /peers="40" is invalid, so it is ignored\. Use a number from 1 to 12/,
       'theme="blue" is invalid, so it is ignored. Use light or dark.',
       /protocol: expected one of .*raft/,
     ])

@@ -36,7 +36,7 @@ import { LocalizeController } from '../../shared/localize-controller.ts'
 import { siteUrl } from '../../shared/site-url.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { VisibilityController } from '../../shared/visibility-controller.ts'
-import { renderNetworkView } from './connections.ts'
+import { renderMissingRelay, renderNetworkView } from './connections.ts'
 import type { Card, Content, Size } from './content.ts'
 import { renderFaultStrip } from './fault-strip.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
@@ -48,6 +48,9 @@ import { TopBar, type ViewName } from './top-bar.ts'
 
 /** Narrower frames have no room for a setting in the top bar. */
 const wideFrameMin = 600
+
+/** Autoplay waits until this much of the element is in view. */
+const watchedShareMin = 0.3
 
 /** The elements that have a swarm, whether they run their activity or wait for a copy of it to stop. */
 const attached = new Set<ActivityElement<any>>()
@@ -63,7 +66,11 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   static override readonly styles: CSSResultGroup = [baseStyles, invitationStyles, frameStyles]
   static override readonly properties: PropertyDeclarations = {
     room: textAttribute,
-    peers: { type: Number },
+    swarm: textAttribute,
+    peers: { type: String },
+    relays: textAttribute,
+    meet: textAttribute,
+    loading: { type: String, reflect: true },
     joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
     challenge: { type: Boolean },
@@ -96,8 +103,16 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   /** Puts all visitors with the same room name into one swarm. By default, the swarm is private to the browser. */
   declare room: string
-  /** How many peers a new private swarm starts with, from 1 to 12. Defaults to 4. The first activity to load sets it for the page. */
-  declare peers: number | null
+  /** Activities on one page share a swarm if they have the same name here. Otherwise, one with `peers` or a setting has its own. */
+  declare swarm: string
+  /** The peers to start with: a number from 1 to 12, or names such as `Ana, Ben, Cleo`. Defaults to 4. A change starts a new swarm. */
+  declare peers: number | string | null
+  /** Space-separated relay addresses. Defaults to the relay that serves the page. */
+  declare relays: string
+  /** Set to `anywhere` to find peers on other networks through public third-party servers, once the visitor has agreed. */
+  declare meet: string
+  /** Set to `eager` to start the peers at once. By default, they start when the element comes near the viewport or performs an action. */
+  declare loading: string | null
   /** A room from `joinRoom` to use instead of the page's swarm. */
   declare joinedRoom: RoomWithServices | null
   /** Hides the Invite button. Use it if the page has its own `<swarm-invite>`. */
@@ -111,9 +126,13 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   protected readonly language = new LocalizeController(this)
   readonly #definition = (this.constructor as typeof ActivityElement).definition
   readonly #settings = new SettingsController(this, this.#definition, changes => this.#applySettings(changes))
-  readonly #connection = new PageSwarmController(this, this.language, () => this.#followSwarm())
+  readonly #connection = new PageSwarmController(this, this.language, {
+    changed: () => this.#followSwarm(),
+    settings: () => this.#settings.chosen,
+  })
   readonly #topBar = new TopBar(this)
   readonly #visibility = new VisibilityController(this)
+  readonly #watchedShare = new VisibilityController(this, watchedShareMin)
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
   #tour: ItsTour | null = null
   /** The settings' `instance` that `#tour` was opened for. */
@@ -135,8 +154,8 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   constructor() {
     super()
-    this.room = ''
-    this.peers = this.joinedRoom = null
+    this.room = this.swarm = this.relays = this.meet = ''
+    this.peers = this.loading = this.joinedRoom = null
     this.noInvite = this.challenge = this.compact = this.noEmbed = false
   }
 
@@ -155,11 +174,6 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   /** Secondary controls. A click on a top-level button closes the menu. */
   protected renderMenu(_view: View<ItsTour>): Content {
     return nothing
-  }
-
-  /** Null until the swarm's code has loaded. */
-  protected get swarm(): PageSwarm | null {
-    return this.#connection.swarm
   }
 
   protected get isHidden(): boolean {
@@ -192,6 +206,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     if (this.#tour !== null && this.isHidden) this.#wakeCopies()
     if (this.#tour !== null) this.#tour.session.isFigure = this.compact
     this.#tour?.setShown(this.#isDrawn)
+    this.#tour?.setWatched(this.#isWatched)
     this.#tour?.session.setTranslator(this.language.t)
     this.#isCapturing = this.#isDrawn && (this.#isCapturing || this.#viewName === 'network')
     super.update(changes)
@@ -208,7 +223,10 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   protected override render(): TemplateResult {
     const { t } = this.language
-    return html`${this.#settings.problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
+    const { swarm, problem: peersProblem } = this.#connection
+    const problems = [...this.#settings.problems, ...(peersProblem === null ? [] : [peersProblem])]
+    return html`${problems.map(problem => html`<p class="problem" role="alert">${t(problem)}</p>`)}
+    ${renderMissingRelay(swarm, t)}
     ${this.challenge ? this.#renderChallenge() : nothing}
     ${this.compact ? this.#renderFigure() : this.#renderFrame()}
     <slot name="caption"></slot>`
@@ -227,7 +245,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   #renderFrame(): TemplateResult {
     const { t } = this.language
-    const { swarm } = this
+    const { swarm } = this.#connection
     const { title, lab } = this.#definition
     const view = this.#view
     const panel = this.#topBar.renderPanel(t)
@@ -240,7 +258,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
         isNarrow: this.#isNarrow,
         setting: view ? this.renderSetting(view) : nothing,
         renderMenu: () => (view ? this.renderMenu(view) : nothing),
-        invitationRoom: this.noInvite || this.joinedRoom ? null : this.room,
+        invitation: this.noInvite || this.joinedRoom ? null : this.#connection.request,
         labUrl: siteUrl(`demo/lab.html?protocol=${lab}${t.language === 'en' ? '' : `&lang=${t.language}`}`),
         view: this.#viewName,
         isPaused: this.#paused !== null,
@@ -264,6 +282,10 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   get #isDrawn(): boolean {
     return this.#size.width > 0 && !this.isHidden
+  }
+
+  get #isWatched(): boolean {
+    return this.#isDrawn && this.#watchedShare.isVisible
   }
 
   /** Null until a model is open, and while the element is hidden. */
@@ -306,7 +328,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #renderNetwork(): Content {
-    const { swarm } = this
+    const { swarm } = this.#connection
     if (!this.#isCapturing || swarm === null) return nothing
     const isInBackground = this.#viewName !== 'network'
     return html`<div class="network" part="network" ?hidden=${isInBackground}>${renderNetworkView(swarm, {
@@ -424,8 +446,10 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   async #perform(action: string, given: unknown): Promise<unknown> {
     const parameters = checkParameters(action, (this.constructor as typeof ActivityElement).actions[action]!, given)
     const { steer } = await import('../../../services/activities/steering.ts')
+    this.#connection.wake()
     this.challenge = false // Actions need the demo's peers.
     await this.updateComplete // The caller may just have changed a setting.
+    if (action === 'reset' && !this.#connection.reset()) this.#tour?.session.configure(this.#settings.values)
     while (this.#tour === null) {
       if (this.#connection.error !== null) throw this.#connection.error
       if (this.#runningCopy !== undefined) this.#takeOver()
@@ -441,7 +465,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #followSwarm(): void {
-    const { swarm } = this
+    const { swarm } = this.#connection
     for (const wake of this.#waiting.splice(0)) wake()
     if (swarm === null) attached.delete(this)
     else attached.add(this)
@@ -455,7 +479,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   get #runningCopy(): ActivityElement<any> | undefined {
     const isCopy = (other: ActivityElement<any>) =>
       other.#definition === this.#definition && other.#openedInstance === this.#settings.instance
-    return [...attached].find(other => other !== this && other.#tour?.swarm === this.swarm && isCopy(other))
+    return [...attached].find(other => other !== this && other.#tour?.swarm === this.#connection.swarm && isCopy(other))
   }
 
   #wakeCopies(): void {
@@ -480,7 +504,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #takeOver(): void {
-    const { swarm } = this
+    const { swarm } = this.#connection
     if (swarm === null) return
     const copy = this.#runningCopy
     if (copy !== undefined) copy.#stop()
@@ -489,6 +513,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     this.#openedInstance = this.#settings.instance
     tour.session.isFigure = this.compact
     tour.setShown(this.#isDrawn)
+    tour.setWatched(this.#isWatched)
     tour.session.subscribe(() => this.requestUpdate())
     for (const name of Object.keys(this.#definition.events))
       tour.session.on(name, detail =>

@@ -1,11 +1,12 @@
 // The status in an activity's top bar, and the Network view that it opens.
 
-import { html, type TemplateResult } from 'lit'
+import { html, nothing, type TemplateResult } from 'lit'
 import { guard } from 'lit/directives/guard.js'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import type { InspectorSource } from '../../../services/inspector/source.ts'
 import { connectionStatusOf } from '../../../services/page/connection-status.ts'
+import type { PageRoom } from '../../../services/page/page-room.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
 import type { SwarmView } from '../../../services/page/swarm-members.ts'
 import { loadElement } from '../../element-loaders.ts'
@@ -17,8 +18,22 @@ import type { Content } from './content.ts'
 export const connectedCountOf = ({ links }: SwarmView): number =>
   Math.max(1, new Set(links.flatMap(({ a, b }) => [a, b])).size)
 
+/** The author has named a room for all visitors, but they have no way to find each other. */
+const lacksRelay = (pageRoom: PageRoom): boolean =>
+  pageRoom.isPublic && pageRoom.isShared && pageRoom.servers === 'none' && !pageRoom.needsConsent
+
+const missingRelayText = ({ name }: PageRoom, t: Translator): string =>
+  t('Only this browser’s tabs can join the room “{name}”, because this site has no relay.', { name })
+
+export function renderMissingRelay(swarm: PageSwarm | null, t: Translator): Content {
+  if (!swarm?.pageRoom || !lacksRelay(swarm.pageRoom)) return nothing
+  return html`<p class="problem" role="alert">${missingRelayText(swarm.pageRoom, t)}
+    ${t('To let other visitors in, the page’s author can set {relays} or {meet}.', { relays: 'relays="wss://…"', meet: 'meet="anywhere"' })}</p>`
+}
+
 export function statusText({ view, pageRoom }: PageSwarm, t: Translator): string {
   const count = connectedCountOf(view)
+  if (pageRoom && lacksRelay(pageRoom)) return t('{count, plural, one {# peer} other {# peers}}, no relay', { count })
   if (pageRoom?.hasStorage === false) return t('{count, plural, one {# peer} other {# peers}}, no storage', { count })
   if (allUse(view, 'direct', 'turn')) return t('{count} peers over WebRTC', { count })
   if (allUse(view, 'tabs')) return t('{count} peers without WebRTC', { count })
@@ -31,6 +46,7 @@ const allUse = ({ links }: SwarmView, ...routes: readonly string[]): boolean =>
 /** The ways in which this page falls short of a real swarm, if any. */
 export function limitationsText({ view, pageRoom }: PageSwarm, t: Translator): string {
   const sentences = [
+    pageRoom && lacksRelay(pageRoom) ? missingRelayText(pageRoom, t) : '',
     allUse(view, 'tabs')
       ? t('WebRTC is not connecting, so the peers in this browser use a BroadcastChannel instead.')
       : '',
@@ -60,8 +76,8 @@ export function renderNetworkView(swarm: PageSwarm, options: NetworkViewOptions)
   return html`<swarm-inspector .source=${source} .timelinePeer=${timelineOf} .isPaused=${isPaused} .isInBackground=${isInBackground}>${action}</swarm-inspector>`
 }
 
-const sourceOfSwarm = (swarm: PageSwarm, channelPrefixes: readonly string[]): InspectorSource => ({
-  channelPrefixes,
+export const sourceOfSwarm = (swarm: PageSwarm, channelPrefixes?: readonly string[]): InspectorSource => ({
+  ...(channelPrefixes && { channelPrefixes }),
   get rooms() {
     return swarm.peers.map(({ room }) => room)
   },

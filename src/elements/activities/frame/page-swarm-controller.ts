@@ -1,53 +1,82 @@
-// Gives an element the swarm that its `room` attribute names, and updates the element when that swarm changes.
+// Gives an element the swarm that its attributes ask for once it is needed, and updates the element when that swarm changes.
 
 import type { LitElement, ReactiveController } from 'lit'
-import type { Translator } from '../../../locales/translator.ts'
+import { digest } from '../../../engine/core/state-digest.ts'
+import { deepEqual } from '../../../engine/core/state-value.ts'
+import type { Text } from '../../../engine/core/text.ts'
+import { randomId } from '../../../network/base/identity/random-id.ts'
 import type { RoomWithServices } from '../../../services/join-room.ts'
-import { onPageLinkChange, pageLinkFor } from '../../../services/page/page-link.ts'
-import type { CountedReference } from '../../../services/page/reference-counted.ts'
+import { joinGroupOfOpener, tabGroup } from '../../../services/page/browser-tabs.ts'
+import { isReturnVisit, onPageLinkChange, pageLinkFields } from '../../../services/page/page-link.ts'
 import type { PageSwarm } from '../../../services/page/swarm.ts'
-import { openPageRoom } from '../../room/room-from-attributes.ts'
 import { animalsIn } from '../../shared/animal-names.ts'
 import type { LocalizeController } from '../../shared/localize-controller.ts'
+import { slideSelector } from '../../shared/surroundings.ts'
+import {
+  acquireSwarm,
+  discardSwarm,
+  isLinkedTo,
+  problemWithPeers,
+  type SwarmRequest,
+  settingOf,
+  sharedRequest,
+  siteSwarm,
+} from './swarm-request.ts'
 
 type Host = LitElement & {
-  readonly room: string
-  readonly peers?: number | null
+  /** An inspector's is a room object, which does not count. */
+  readonly room: unknown
+  readonly swarm: string
   readonly joinedRoom?: RoomWithServices | null
+  /** Replaces the element's own attributes. */
+  readonly request?: SwarmRequest | null
+  readonly compact?: boolean
   /** A challenge needs no swarm. One that is already running stays, for the visitor's other tabs. */
   readonly challenge?: boolean
 }
 
-/** An empty `room` selects the swarm in the page's link, or else the visitor's own. */
-export async function acquireSwarm(
-  room: RoomWithServices | string,
-  t: Translator,
-  peerCount?: number,
-): Promise<CountedReference<PageSwarm>> {
-  const { acquirePageSwarm, acquireSwarmOfRoom } = await import('../../../services/page/swarm.ts')
-  if (typeof room !== 'string') return await acquireSwarmOfRoom(room, animalsIn(t))
-  const link = room === '' ? pageLinkFor('swarm') : null
-  const key = link === null ? room : link.room + (link.key ?? '')
-  return await acquirePageSwarm(key, () => openPageRoom({ purpose: 'swarm', room }), animalsIn(t), peerCount)
+export interface PageSwarmOptions {
+  /** Runs at once on every change, which matters for work that must not wait for the next render. */
+  changed?(): void
+  /** The settings that the author has chosen. Any of them gives the element a swarm of its own. */
+  settings?(): readonly unknown[]
 }
+
+/** Peers take a second or two to connect, so they start before the reader gets to them. */
+const nearMargin = '400px'
+
+const roomNameOf = ({ room }: Host): string => (typeof room === 'string' ? room : '')
+
+const connected = new Set<PageSwarmController>()
+let scrolledTo = ''
 
 export class PageSwarmController implements ReactiveController {
   swarm: PageSwarm | null = null
+  request = siteSwarm
+  /** What is wrong with the `peers` attribute. */
+  problem: Text | null = null
   readonly #host: Host
   readonly #language: LocalizeController
-  readonly #changed: () => void
+  readonly #options: PageSwarmOptions
+  readonly #nearby = new IntersectionObserver(entries => entries.some(one => one.isIntersecting) && this.wake(), {
+    rootMargin: nearMargin,
+    scrollMargin: nearMargin,
+  })
   #error: unknown = null
-  #room: RoomWithServices | string | null = null
+  #isAwake = false
+  /** What `request` was derived from. Null if it has to be derived again. */
+  #attributes: readonly unknown[] | null = null
+  /** The element's first setup, if it has had one. A script that changes a live setting later must not restart the peers. */
+  #setup = ''
+  #figureName = randomId()
+  #opened: RoomWithServices | SwarmRequest | null = null
   #connection = new AbortController()
+  #inDocument = new AbortController()
 
-  /** `changed` runs at once on every change, which matters for work that must not wait for the next render. */
-  constructor(host: Host, language: LocalizeController, changed = () => {}) {
+  constructor(host: Host, language: LocalizeController, options: PageSwarmOptions = {}) {
     this.#host = host
     this.#language = language
-    this.#changed = () => {
-      changed()
-      host.requestUpdate()
-    }
+    this.#options = options
     host.addController(this)
   }
 
@@ -55,36 +84,145 @@ export class PageSwarmController implements ReactiveController {
     return this.#error ?? this.swarm?.error ?? null
   }
 
+  /** Starts the swarm wherever the element is. */
+  wake(): void {
+    this.#nearby.disconnect()
+    if (this.#isAwake) return
+    this.#isAwake = true
+    this.#host.requestUpdate()
+  }
+
+  /**
+   * Replaces the swarm with a new one, and returns true. If its state belongs to others too, because it is the site's swarm, a
+   * room, or has peers in other tabs or on other devices, this only removes the injected faults.
+   */
+  reset(): boolean {
+    const { swarm, request } = this
+    const isOnlyHere =
+      swarm === null ||
+      (swarm.pageRoom?.isOwn === true && swarm.view.members.every(({ id }) => swarm.peers.some(peer => peer.id === id)))
+    if (request.scope === 'figure') this.#figureName = randomId()
+    else if (request.scope === 'page' && isOnlyHere && !isLinkedTo(request)) discardSwarm(request)
+    else {
+      swarm?.faults.clear()
+      return false
+    }
+    for (const other of connected) if (deepEqual(other.request, request)) other.#reopen()
+    return true
+  }
+
   hostConnected(): void {
+    connected.add(this)
+    this.#inDocument = new AbortController()
+    onPageLinkChange(() => this.request.scope === 'figure' || this.#reopen(), this.#inDocument.signal)
+    if (!this.#isAwake) this.#nearby.observe(this.#host)
     this.#host.requestUpdate()
   }
 
   hostUpdate(): void {
-    const room = this.#host.joinedRoom ?? this.#host.room
-    if (!this.#host.isConnected || room === this.#room || this.#host.challenge) return
-    this.hostDisconnected()
-    this.#room = room
+    const host = this.#host
+    if (!host.isConnected) return
+    this.#followAttributes()
+    if (host.joinedRoom || host.getAttribute('loading') === 'eager') this.wake()
+    const wanted = host.joinedRoom ?? this.request
+    if (!this.#isAwake || wanted === this.#opened || host.challenge) return
+    this.#close()
+    this.#opened = wanted
     this.#connection = new AbortController()
-    if (room === '') onPageLinkChange(() => this.#reconnect(), this.#connection.signal)
-    void this.#acquire(this.#room, this.#connection.signal)
-  }
-
-  #reconnect(): void {
-    this.#room = null
-    this.#host.requestUpdate()
+    void this.#acquire(wanted, this.#connection.signal)
   }
 
   hostDisconnected(): void {
-    this.swarm = this.#room = this.#error = null
+    connected.delete(this)
+    this.#inDocument.abort()
+    this.#nearby.disconnect()
+    this.#reopen()
+  }
+
+  #reopen(): void {
+    this.#attributes = null
+    this.#close()
+  }
+
+  #close(): void {
+    this.swarm = this.#opened = this.#error = null
     this.#changed()
     this.#connection.abort()
   }
 
-  async #acquire(room: RoomWithServices | string, signal: AbortSignal): Promise<void> {
+  readonly #changed = (): void => {
+    this.#options.changed?.()
+    this.#host.requestUpdate()
+  }
+
+  #followAttributes(): void {
+    const host = this.#host
+    const own = ['peers', 'relays', 'meet'].map(name => settingOf(host, name))
+    const settings = this.#options.settings?.() ?? []
+    if (own.some(Boolean) || settings.length > 0) this.#setup ||= digest([host.localName, own, settings])
+    const shared = [roomNameOf(host), host.swarm, ...own]
+    const attributes = [...shared, this.#setup, host.compact ?? false, host.request ?? null]
+    if (deepEqual(attributes, this.#attributes)) return
+    this.#attributes = attributes
+    const previous = this.request
+    const request = this.#requestNow()
+    const problem = problemWithPeers(settingOf(host, 'peers'), request)
+    if (problem !== null && !deepEqual(problem, this.problem)) void this.#report(problem)
+    this.problem = problem
+    if (!deepEqual(request, previous)) {
+      this.request = request
+      // This element may decide the peers of a swarm that it shares, or may have until now.
+      for (const other of connected)
+        if (other !== this && other.request.name !== '' && [request.name, previous.name].includes(other.request.name)) {
+          other.#attributes = null
+          other.#host.requestUpdate()
+        }
+    }
+    this.#wakeIfExpected()
+  }
+
+  async #report(problem: Text): Promise<void> {
+    const [{ dispatchError }] = await Promise.all([import('../../shared/author-errors.ts'), this.#language.loaded])
+    dispatchError(this.#host, this.#language.t(problem))
+  }
+
+  #requestNow(): SwarmRequest {
+    const host = this.#host
+    if (host.request) return host.request
+    if (roomNameOf(host) !== '') return sharedRequest(host, 'room', roomNameOf(host))
+    if (settingOf(host, 'swarm') !== '') return sharedRequest(host, 'swarm', settingOf(host, 'swarm'))
+    const peers = settingOf(host, 'peers')
+    if (host.compact) return { ...siteSwarm, scope: 'figure', name: this.#figureName, peers }
+    if (this.#setup === '') return siteSwarm
+    const servers = { relays: settingOf(host, 'relays'), meet: settingOf(host, 'meet') }
+    return { scope: 'page', name: host.id || this.#setup, setup: this.#setup, peers, ...servers }
+  }
+
+  /** Other peers are waiting for a tab that was opened for this swarm, even if it is hidden. A presenter cannot wait either. */
+  #wakeIfExpected(): void {
+    const { request } = this
+    const isOnSlide = this.#host.closest(slideSelector) !== null
+    const isLinked = isLinkedTo(request)
+    if (request.scope === 'site' && window === top) joinGroupOfOpener()
+    const isOpenedTab = request.scope === 'site' && tabGroup()?.isLeader === false && !pageLinkFields().has('swarm')
+    if (isOnSlide || isLinked || isOpenedTab) this.wake()
+    if (!isLinked || isOnSlide || request.scope !== 'page' || scrolledTo === request.name || isReturnVisit()) return
+    scrolledTo = request.name
+    void this.#host.updateComplete.then(() => this.#host.scrollIntoView({ block: 'nearest' }))
+  }
+
+  async #acquire(wanted: RoomWithServices | SwarmRequest, signal: AbortSignal): Promise<void> {
     try {
       void import('../../../services/join-room.ts').catch(() => {}) // This only starts the download. Joining reports errors.
-      await this.#language.loaded
-      const { value: swarm, release } = await acquireSwarm(room, this.#language.t, this.#host.peers ?? undefined)
+      const [{ acquireSwarmOfRoom }] = await Promise.all([
+        import('../../../services/page/swarm.ts'),
+        this.#language.loaded,
+      ])
+      if (signal.aborted) return
+      const { t } = this.#language
+      const { value: swarm, release } = await ('scope' in wanted
+        ? acquireSwarm(wanted, t)
+        : acquireSwarmOfRoom(wanted, animalsIn(t)))
       if (signal.aborted) return release()
       signal.addEventListener('abort', swarm.subscribe(this.#changed))
       signal.addEventListener('abort', release)

@@ -53,6 +53,14 @@ export class SettingsController implements ReactiveController {
     return JSON.stringify(fixed.map(([name]) => this.values[name]))
   }
 
+  /** The settings that the author has chosen, apart from `autoplay`, which is no part of the swarm's state. */
+  get chosen(): [name: string, value: unknown][] {
+    return settingsIn(this.#definition, 'page')
+      .filter(([name, setting]) => this.#host.hasAttribute(name) || !deepEqual(this.values[name], setting.default))
+      .filter(([name]) => name !== 'autoplay')
+      .map(([name]) => [name, this.values[name]])
+  }
+
   hostUpdate(): void {
     const reported = this.problems
     this.problems = []

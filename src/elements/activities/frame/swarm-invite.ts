@@ -19,6 +19,7 @@ import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
+import type { SwarmRequest } from './swarm-request.ts'
 
 /** The windows of tabs that closed longer ago would crowd out the others. */
 const closedWindowsMax = 3
@@ -66,12 +67,18 @@ export class SwarmInvite extends LitElement {
   static override readonly styles = [baseStyles, connectionNoticeStyles, windowsStyles, styles]
   static override readonly properties = {
     room: textAttribute,
+    swarm: textAttribute,
+    request: { attribute: false },
     tabOnly: { type: Boolean, attribute: 'tab-only' },
     isOpen: { state: true },
   }
 
   /** The `room` of the activities that these buttons belong to. */
   declare room: string
+  /** The `swarm` of the activities that these buttons belong to. */
+  declare swarm: string
+  /** The swarm of the activity that shows this element. @internal */
+  declare request: SwarmRequest | null
   /** Hides the "Invite a device" button. */
   declare tabOnly: boolean
   declare private isOpen: boolean
@@ -81,7 +88,8 @@ export class SwarmInvite extends LitElement {
 
   constructor() {
     super()
-    this.room = ''
+    this.room = this.swarm = ''
+    this.request = null
     this.tabOnly = this.isOpen = false
   }
 

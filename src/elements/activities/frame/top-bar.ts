@@ -8,6 +8,7 @@ import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { isSingleFile } from '../../shared/site-url.ts'
 import { connectedCountOf, limitationsText, statusText } from './connections.ts'
 import type { Content } from './content.ts'
+import type { SwarmRequest } from './swarm-request.ts'
 
 export interface Panel {
   readonly title: string
@@ -27,8 +28,8 @@ export interface TopBarOptions {
   readonly view: ViewName
   readonly isPaused: boolean
   readonly setting: Content
-  /** The `room` attribute to invite to, or null to offer no invitation. */
-  readonly invitationRoom: string | null
+  /** The swarm to invite to, or null to offer no invitation. */
+  readonly invitation: SwarmRequest | null
   readonly labUrl: URL | null
   /** Null hides the button. */
   readonly embed: (() => void) | null
@@ -80,7 +81,7 @@ export class TopBar implements ReactiveController {
   }
 
   render(options: TopBarOptions): TemplateResult {
-    const { t, title, setting, isNarrow, invitationRoom } = options
+    const { t, title, setting, isNarrow, invitation } = options
     const popupButton = (popup: Popup, content: string, label?: string) =>
       html`<button type="button" class="${popup} ${label ? 'quiet-button' : ''}" part=${popup === 'invite' ? 'invite' : nothing} aria-label=${label ?? nothing} aria-expanded=${this.#popup === popup}
         @click=${() => this.#setPopup(this.#popup === popup ? null : popup)}>${content}</button>`
@@ -90,8 +91,8 @@ export class TopBar implements ReactiveController {
       ${this.#renderStatus(options)}
       ${renderViewSwitch(options)}
       ${renderPauseButton(options)}
-      ${invitationRoom === null || isNarrow ? nothing : popupButton('invite', t('Invite'))}
-      ${this.#popup === 'invite' ? html`<div class="popup"><swarm-invite .room=${invitationRoom ?? ''}></swarm-invite></div>` : nothing}
+      ${invitation === null || isNarrow ? nothing : popupButton('invite', t('Invite'))}
+      ${this.#popup === 'invite' ? html`<div class="popup"><swarm-invite .request=${invitation}></swarm-invite></div>` : nothing}
       ${renderEmbedButton(options)}
       ${popupButton('menu', '⋯', t('More'))}
       ${this.#popup === 'menu' ? this.#renderMenu(options) : nothing}
@@ -119,7 +120,7 @@ export class TopBar implements ReactiveController {
   }
 
   #renderMenu(options: TopBarOptions): TemplateResult {
-    const { t, swarm, setting, isNarrow, renderMenu, labUrl, invitationRoom } = options
+    const { t, swarm, setting, isNarrow, renderMenu, labUrl, invitation } = options
     const closeAfterCommand = ({ target, currentTarget }: Event) => {
       if ((target as Element).closest('button, a')?.parentElement === currentTarget) this.#closePopup()
     }
@@ -134,7 +135,7 @@ export class TopBar implements ReactiveController {
       <hr>
       <button type="button" @click=${options.playChallenge}>${t('Play the challenge')}</button>
       ${isNarrow && swarm?.canAddPeer ? html`<button type="button" @click=${() => swarm.addPeer()}>${t('Add a peer')}</button>` : nothing}
-      ${isNarrow && invitationRoom !== null ? html`<button type="button" @click=${invite}>${t('Invite')}</button>` : nothing}
+      ${isNarrow && invitation !== null ? html`<button type="button" @click=${invite}>${t('Invite')}</button>` : nothing}
       ${renderEmbedButton(options)}
       ${labUrl === null ? nothing : html`<a href=${labUrl.href} target="_blank">${t('Study it in the lab')}</a>`}
     </div>`

@@ -25,7 +25,7 @@ export class GossipTour extends Tour<GossipSession> {
     if (this.offlinePeers.some(({ id }) => isOutOfStep(picture, id))) this.#missedId = picture.spread?.id
     session.isStartingVisit &&= !session.isReady
     this.#mayAutoplay &&= picture.spread === null
-    if (!this.#mayAutoplay || !session.settings.autoplay || !session.isReady) return
+    if (!this.#mayAutoplay || !session.settings.autoplay || !session.isReady || !this.isWatched) return
     this.#mayAutoplay = false
     this.#spreadRumor().catch(console.warn)
   }

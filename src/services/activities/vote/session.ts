@@ -112,7 +112,7 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     const { BallotQueue, VoteModel } = await import('./vote-model.ts')
     options.signal.throwIfAborted()
     this.#queue ??= new BallotQueue()
-    const presetChoice = isVisitor ? null : presetChoiceOf(number)
+    const presetChoice = isVisitor && !this.isFigure ? null : presetChoiceOf(number)
     const { question } = this.settings
     return await VoteModel.open({ ...options, question, presetChoice, queue: this.#queue })
   }

@@ -9,6 +9,7 @@ import { openGossipNetwork } from '../../../../src/network/messaging/gossip/goss
 import type { BrowserTab } from '../../../../src/services/page/browser-peers.ts'
 import type { PageRoom } from '../../../../src/services/page/page-room.ts'
 import { PageSwarm } from '../../../../src/services/page/swarm.ts'
+import type { StartingPeers } from '../../../../src/services/page/swarm-members.ts'
 import { memoryStorage } from '../../../../src/storage/memory.ts'
 import type { KeyValueStorage } from '../../../../src/storage/storage.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
@@ -18,6 +19,7 @@ const animals = ['Elk', 'Fox', 'Owl', 'Yak', 'Bee', 'Lynx', 'Wolf', 'Crab']
 export interface TestTabOptions extends Partial<Pick<BrowserTab, 'open' | 'close' | 'locks'>> {
   /** Pass the same map again to reload a tab, or a copy to duplicate it. */
   readonly session?: Map<string, number>
+  readonly starting?: StartingPeers
 }
 
 function testLocks(): CrossTabLocks {
@@ -127,7 +129,7 @@ export function testBrowser() {
         ...room,
         key,
       }
-      const swarm = new PageSwarm(pageRoom as unknown as PageRoom, animals, undefined, tabOf(tab))
+      const swarm = new PageSwarm(pageRoom as unknown as PageRoom, animals, tab.starting, tabOf(tab))
       swarms.push(swarm)
       return swarm
     },
