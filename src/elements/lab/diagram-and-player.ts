@@ -70,6 +70,8 @@ export class LabOverview {
     const marked = session.isClass ? caption.text : withOwners(caption.text, session, t)
     const sentence = withNames(withHues(marked, nodes, labTexts), names)
     const owners = ownerLabelsOf(session, t)
+    // The glossary loads after the panels, or it would compete with a diagram that is still waiting for its parts.
+    const glossary = texts.runCaptions === null ? {} : session.lab
     return html`<swarm-diagram part="diagram" .diagram=${diagram} .selected=${selected} .t=${t} .labels=${{ reconnect: texts.runCaptions?.reconnect(session), owners, names: withoutBots(names, session), ownNode: ownNodeOf(session) }}
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
@@ -81,7 +83,7 @@ export class LabOverview {
           ${texts.runCaptions?.renderActions(options)}
         </p>
         <div class="sentences">
-          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${withTerms(session.lab, language, markTerms => (caption.isPlain ? markTerms(caption.text) : renderInlineMarkup(sentence, markTerms)))}${renderEvidence(caption.evidence && withNames(caption.evidence, names))}</p>
+          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${withTerms(glossary, language, markTerms => (caption.isPlain ? markTerms(caption.text) : renderInlineMarkup(sentence, markTerms)))}${renderEvidence(caption.evidence && withNames(caption.evidence, names))}</p>
           ${renderReservedSpace(setupCaptionOf(session.run, texts))}
           ${momentsOf(session.run).map(moment => renderReservedSpace(textsOfMoment(moment, session, texts)))}
         </div>
