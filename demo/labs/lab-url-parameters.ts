@@ -1,4 +1,4 @@
-// Copies URL parameters to the attributes of a lab, which validates them. `moment` is the key moment at which it opens.
+// Copies URL parameters to the attributes of a lab, which validates them.
 
 import { splitFragment, withLinkFields } from '../../src/network/room/link.ts'
 import { replacePageUrl, showLiveRunInUrl, upgradePageUrl } from '../shared/page-url.ts'
@@ -12,7 +12,7 @@ export function setLabFromUrl(lab: HTMLElement): void {
   showLiveRunInUrl(lab)
   const { searchParams } = new URL(location.href)
   const { fields } = splitFragment(location.href)
-  for (const name of runAttributes) {
+  for (const name of [...runAttributes, 'moment']) {
     const value = searchParams.get(name)
     if (value !== null) lab.setAttribute(name, value)
   }
@@ -23,9 +23,6 @@ export function setLabFromUrl(lab: HTMLElement): void {
   const runOn = searchParams.get('run-on')
   const isLinked = fields.has('room') || fields.has('swarm-lab') // Such a link decides where the lab runs.
   if (runOn === 'off' || (!isLinked && (runOn === 'tabs' || runOn === 'devices'))) lab.setAttribute('run-on', runOn)
-  const moment = searchParams.get('moment')
-  if (moment !== null)
-    lab.addEventListener('swarm-run', ({ detail }) => void detail.session.goToKeyMoment(moment), { once: true })
   // `storm` is in older links.
   lab.toggleAttribute('random-faults', searchParams.has('random-faults') || searchParams.has('storm'))
   lab.setAttribute('protocol', protocol)

@@ -99,7 +99,7 @@ test('an activity’s definition gives its element attributes, methods and event
 
   await gossip.getByRole('button', { name: 'Increase Fanout' }).click()
   await gossip.getByRole('button', { name: 'Embed' }).click()
-  expect(await embedCode(page, 'Web page')).toContain('<swarm-gossip fanout="5" peers="4"')
+  expect(await embedCode(page, 'Web page')).toContain('<swarm-gossip fanout="5" lang="en"')
   await expect(page.frameLocator('.preview iframe').locator('output')).toHaveText('5')
   expect(errors).toEqual([])
 })

@@ -247,6 +247,7 @@ test.describe('on a page', () => {
     const [id] = await page.getByLabel('Abrir en').selectOption({ index: 2 })
     const title = await page.getByLabel('Abrir en').locator('option:checked').innerText()
     await expect(page.locator('swarm-embed .field textarea')).toHaveValue(new RegExp(`moment="${id}"`))
+    await expect(page.frameLocator('.preview iframe').locator('[aria-current=step]')).toContainText(title)
     await page.getByRole('tab').nth(1).click()
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByText('raft.html').click()])
     await openFromDisk(page, readFileSync(await file.path(), 'utf8'))
