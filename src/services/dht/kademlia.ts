@@ -16,7 +16,7 @@ import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
 import { dhtOptions, type dhtWidgetOptions } from '../node/protocol-options.ts'
-import { type NodeStorage, type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
+import { type NodeMembers, type NodeStorage, type RunningNode, reachableMembers, runNode } from '../node/run-node.ts'
 import { canReach, type NodeMembership, reachablePeers, slowestRoundTripMs } from '../reachability.ts'
 import type { DhtChannel } from './distributed-hash-table.ts'
 
@@ -28,10 +28,12 @@ export const dhtValueBytesMax = 32_768
 /** The handover skips members that do not answer, so only a very slow one can take this long. */
 const handOverMsMax = 30_000
 
-type TableOptions = typeof dhtOptions | typeof dhtWidgetOptions
+type TableOptions = typeof dhtOptions | (Omit<typeof dhtWidgetOptions, 'bucketSize'> & { readonly bucketSize: number })
 
 export interface RoomKademliaOptions {
   readonly options?: TableOptions
+  /** By default, those that the room can reach. Each bucket takes the first ones that belong in it. */
+  readonly members?: NodeMembers
   readonly storage?: NodeStorage<Kademlia>
   /** Called after each step of the node, for views that trace its lookups. */
   readonly onStep?: (step: StepTraceEvent<Kademlia>, node: KademliaNode) => void
@@ -90,6 +92,10 @@ export class RoomKademlia {
   handOver(): Promise<void> | null {
     if (!this.#node.state?.values.size || reachablePeers(this.#room).length === 0) return null
     return waitAtMost(handOverMsMax, this.#node.request({ type: 'leave' }))
+  }
+
+  close(): void {
+    this.#node.close()
   }
 
   receive(from: PeerId, bytes: Uint8Array): void {

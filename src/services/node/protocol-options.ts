@@ -45,6 +45,12 @@ export const pacedGossipOptions = (paceMs: number) =>
     antiEntropyIntervalMs: Math.max(gossipOptions.antiEntropyIntervalMs, 5 * paceMs),
   }) as const satisfies OptionsOf<typeof gossip>
 
+/** Rumor mongering alone, which leaves a residue of peers that never hear a rumor. */
+export const withoutAntiEntropy = {
+  antiEntropyIntervalMs: 0,
+  catchUpDelayMs: null,
+} as const satisfies OptionsOf<typeof gossip>
+
 /** The player picks each cycle's contact and decides when to stop, so the node itself never loses interest. */
 export const gossipChallengeOptions = (mayAsk: boolean) =>
   ({

@@ -58,7 +58,7 @@ function fieldOf(name: string, { schema, description, default: initial }: Settin
     name,
     description: description + range,
     type: { text: typeOf(schema.name) },
-    default: typeof initial === 'string' ? `'${initial}'` : `${initial}`,
+    default: typeof initial === 'string' ? `'${initial}'` : JSON.stringify(initial),
   }
 }
 
@@ -76,6 +76,7 @@ function typeOf(schema: string): string {
   if (schema.startsWith("'")) return schema.replaceAll(' or ', ' | ')
   if (/^(uint|\d+ to \d+)$/.test(schema)) return 'number'
   if (schema === 'text') return 'string'
+  if (schema === 'map of text') return 'Readonly<Record<string, string>>'
   if (schema === peerReference.name) return 'string | number'
   if (schema === anyValue.name) return 'unknown'
   if (schema === 'bool') return 'boolean'

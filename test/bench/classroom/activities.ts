@@ -56,7 +56,7 @@ export const measureDht = (lesson: Lesson): Promise<Figure[]> =>
     const inTurns = (act: (student: Student, index: number) => Promise<void>) =>
       Promise.all(lesson.students.map((student, index) => operations.run(() => act(student, index))))
     await delay(explainingMs)
-    await inTurns((student, number) => student.act('put', { key: `key ${number}`, value: `value ${number}` }))
+    await inTurns((student, number) => student.act('store', { key: `key ${number}`, value: `value ${number}` }))
     lesson.step('a tenth leave')
     lesson.students = students.filter((_, number) => number % 10 !== 5)
     await Promise.all(students.map(student => lesson.students.includes(student) || student.leave()))
@@ -65,7 +65,7 @@ export const measureDht = (lesson: Lesson): Promise<Figure[]> =>
     for (let round = 1; round <= lookupsPerStudent; round++) {
       lesson.step(`lookups, round ${round} of ${lookupsPerStudent}`)
       const ownerFor = (index: number) => (index + 7 * round) % size
-      await inTurns((student, index) => student.act('get', { key: `key ${ownerFor(index)}` }))
+      await inTurns((student, index) => student.act('lookUp', { key: `key ${ownerFor(index)}` }))
       for (const [index, { operation }] of (await activity.reports()).entries())
         lookups.push({ isFound: operation!.value === `value ${ownerFor(index)}`, tookMs: operation!.tookMs })
     }

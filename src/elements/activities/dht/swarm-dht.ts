@@ -4,7 +4,7 @@ import { html, nothing } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import { dhtActivity } from '../../../services/activities/dht/definition.ts'
 import type { DhtModel } from '../../../services/activities/dht/dht-model.ts'
-import { type DhtOperation, replicaCount } from '../../../services/activities/dht/report.ts'
+import type { DhtOperation } from '../../../services/activities/dht/report.ts'
 import type { DhtSession } from '../../../services/activities/dht/session.ts'
 import { describeDht } from '../../../services/activities/dht/text.ts'
 import { DhtTour } from '../../../services/activities/dht/tour.ts'
@@ -58,7 +58,7 @@ export class SwarmDht extends ActivityElement<DhtTour> {
   }
 
   protected renderCard(model: DhtModel, { scene, picture, tour: { operationCount } }: View<DhtTour>): Card {
-    const usualMode = picture.focus === null ? 'put' : 'get'
+    const usualMode = picture.focus === null && picture.holders.length === 0 ? 'put' : 'get'
     const { main, details } = renderDhtCard(model, scene, {
       mode: this.#chosen?.operationCount === operationCount ? this.#chosen.mode : usualMode,
       key: picture.key,
@@ -71,8 +71,8 @@ export class SwarmDht extends ActivityElement<DhtTour> {
     return { main: html`${keyed(operationCount, main)}`, details }
   }
 
-  protected override renderSetting({ t }: View<DhtTour>): Content {
-    return html`<span class="quiet">${t('{count} replicas per key', { count: replicaCount })}</span>`
+  protected override renderSetting({ t, picture }: View<DhtTour>): Content {
+    return html`<span class="quiet">${t('{count, plural, one {# replica} other {# replicas}} per key', { count: picture.replicaCount })}</span>`
   }
 
   protected override renderMenu({ t, picture, session }: View<DhtTour>): Content {

@@ -2,7 +2,6 @@
 
 import { css, html, nothing, type TemplateResult } from 'lit'
 import type { GossipModel, Rumor } from '../../../services/activities/gossip/gossip-model.ts'
-import { suggestedRumor } from '../../../services/activities/gossip/rumors.ts'
 import type { CardContext } from '../../../services/activities/scene.ts'
 import type { Card } from '../frame/content.ts'
 
@@ -12,7 +11,7 @@ export const gossipCardStyles = css`
   }
 `
 
-export function renderGossipCard(model: GossipModel, context: CardContext): Card {
+export function renderGossipCard(model: GossipModel, context: CardContext, suggestion: string): Card {
   const { t } = context
   const newest = model.rumors.at(-1)
   const send = (event: SubmitEvent) => {
@@ -24,7 +23,7 @@ export function renderGossipCard(model: GossipModel, context: CardContext): Card
   return {
     main: html`<b class="wide-only" aria-hidden="true">${t('Start a rumor')}</b>
       <form class="rumor-form stack" @submit=${send}>
-        <input aria-label=${t('Rumor')} required maxlength="60" autocomplete="off" value=${suggestedRumor(model, t)}>
+        <input aria-label=${t('Rumor')} required maxlength="60" autocomplete="off" value=${suggestion}>
         <button class="primary">${t('Spread')}</button>
       </form>`,
     details: html`${newest === undefined ? html`<p class="quiet">${t('No rumors yet')}</p>` : renderRumor(newest, context)}

@@ -53,8 +53,8 @@ export class SwarmGossip extends ActivityElement<GossipTour> {
     return describeGossip(view)
   }
 
-  protected renderCard(model: GossipModel, { scene }: View<GossipTour>): Card {
-    return renderGossipCard(model, scene)
+  protected renderCard(model: GossipModel, { scene, session }: View<GossipTour>): Card {
+    return renderGossipCard(model, scene, session.suggestionFor(model))
   }
 
   protected override renderSetting({ t, session }: View<GossipTour>): TemplateResult {

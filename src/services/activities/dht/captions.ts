@@ -4,7 +4,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { fitText } from '../fit-text.ts'
 import { type CardContext, type Scene, silenceCaption } from '../scene.ts'
 import { expectedHops } from './plan.ts'
-import { byDistance, type DhtReport, replicaCount } from './report.ts'
+import { byDistance, type DhtReport } from './report.ts'
 import { acquaintanceAt, type Focus, onlinePeersOf, type Step, type Story } from './story.ts'
 
 const quotedWidthMax = 150
@@ -13,26 +13,30 @@ const quotedWidthMax = 150
 export function captionOf(story: Story, position: number, context: Scene<DhtReport>): string {
   const { t, peers } = context
   const isReplaying = position < story.steps.length
-  const { focus, change, closest, holders } = story
+  const { replicaCount, focus, change, closest, holders } = story
   const key = fitText(story.key, quotedWidthMax)
   const isPast = !story.isNews && !isReplaying && change === null
   if (isPast && holders.length > 0) return storedText(key, holders.slice(0, replicaCount), context)
   if (focus === null && closest.length === 0) return t('All peers are offline, so none of them can store a replica.')
+  if (change !== null && holders.length === 0 && context.silent.length > 0) return silenceCaption(context)
+  if (change !== null) return changeText(story, key, context)
   if (focus === null || isPast)
     return t(
       'In a DHT, the peers whose IDs are closest to a key’s hash store its value. By XOR distance, “{key}” belongs on {names}.',
       { key, names: peers.listOf(closest) },
     )
-  if (change !== null && holders.length === 0 && context.silent.length > 0) return silenceCaption(context)
-  if (change !== null) return changeText(story, key, context)
   return isReplaying ? progressText(story, focus, position, context) : outcomeText(story, focus, key, context)
 }
 
 const storedText = (key: string, holders: readonly PeerId[], { t, peers }: CardContext): string =>
-  t('“{key}” is stored on {names}, whose IDs are closest to its hash by XOR distance. Any peer can now look it up.', {
-    key,
-    names: peers.listOf(holders),
-  })
+  t(
+    '“{key}” is stored on {names}, whose {count, plural, one {ID is} other {IDs are}} closest to its hash by XOR distance. Any peer can now look it up.',
+    {
+      key,
+      count: holders.length,
+      names: peers.listOf(holders),
+    },
+  )
 
 const contactsOf = ({ operation: { contacts, key } }: Focus, { peers }: CardContext): string =>
   peers.listOf(byDistance(contacts, key))
@@ -58,7 +62,7 @@ function progressText(story: Story, focus: Focus, position: number, context: Car
   }
   const routing = routingText(focus, context)
   if (focus.operation.type === 'put')
-    return `${t('Before “{key}” can be stored, a lookup has to find the two peers that are closest to its hash.', values)} ${routing}.`
+    return `${t('Before “{key}” can be stored, a lookup has to find the peers that are closest to its hash.', values)} ${routing}.`
   const known = acquaintanceAt(story, position, next)
   if (known?.type === 'referred')
     return t('{name} did not know {next}, but {by} did. With that referral, {name} can now ask {next} for “{key}”.', {
@@ -71,13 +75,13 @@ function progressText(story: Story, focus: Focus, position: number, context: Car
 /** Among a few peers, only some need a referral to reach a replica. Such a peer may run in another window. */
 function referralText(story: Story, { caller, operation }: Focus, scene: Scene<DhtReport>): string {
   const { t, peers, reports } = scene
-  const tables = { reports, online: onlinePeersOf(scene) }
+  const tables = { replicaCount: story.replicaCount, reports, online: onlinePeersOf(scene) }
   const far = peers.members.find(
     ({ id, isOnline, window }) =>
       isOnline && window !== null && id !== caller && expectedHops(tables, id, story.key) > 1,
   )
   if (far !== undefined)
-    return t('Try it from {name}, which knows neither holder and has to hop.', { name: peers.nameOf(far.id) })
+    return t('A lookup from {name}, which knows no holder, would need a referral.', { name: peers.nameOf(far.id) })
   const referred = operation.calls.map(({ to }) => to).filter(peer => !operation.contacts.includes(peer))
   return referred.length === 0
     ? ''
@@ -98,6 +102,11 @@ function outcomeText(story: Story, focus: Focus, key: string, scene: Scene<DhtRe
       name: peers.nameOf(caller),
     })
   if (type === 'put') return storedText(key, closest, { t, peers })
+  if (source === null && story.missed.length > 0)
+    return t('“{key}” was not found, because the lookup could not reach its replicas on {names}.', {
+      key,
+      names: peers.listOf(story.missed),
+    })
   if (source === null)
     return calls.length === 0
       ? t('“{key}” is not stored here, and there is no other peer to ask.', { key })
@@ -150,7 +159,7 @@ function changeText({ change, closest, holders }: Story, key: string, { t, peers
   if (holders.length === 0)
     return t('No online peer has a replica of “{key}” now, so a lookup cannot find it.', { key })
   if (change!.type === 'lost')
-    return t('“{key}” has lost its replica on {names}. The remaining replica is copied to the next closest peer.', {
+    return t('“{key}” has lost its replica on {names}. A remaining replica is copied to the next closest peer.', {
       key,
       names,
     })

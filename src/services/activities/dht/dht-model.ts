@@ -6,7 +6,7 @@ import type { Durable } from '../../../engine/core/protocol.ts'
 import { bytesOf, record } from '../../../engine/core/schema.ts'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { StepTraceEvent } from '../../../engine/trace/event.ts'
-import { fromBase64Url } from '../../../network/base/encoding/base64url.ts'
+import { fromBase64Url, toBase64Url } from '../../../network/base/encoding/base64url.ts'
 import { truncateText } from '../../../network/messaging/messages.ts'
 import type { KademliaNode } from '../../../protocols/kademlia/protocol.ts'
 import { type Kademlia, schema } from '../../../protocols/kademlia/schemas.ts'
@@ -14,10 +14,13 @@ import { SavedFormat } from '../../../storage/format.ts'
 import { dhtMessageBytesMax } from '../../dht/distributed-hash-table.ts'
 import { RoomKademlia } from '../../dht/kademlia.ts'
 import { dhtWidgetOptions } from '../../node/protocol-options.ts'
+import { reachableMembers } from '../../node/run-node.ts'
 import { reachablePeers, watchReachability } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
+import { defaultSettingsOf, type SettingsOf } from '../definition.ts'
 import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
+import { dhtActivity, keyBytesMax, replicasMax, valueBytesMax } from './definition.ts'
 import {
   byDistance,
   callsMax,
@@ -25,10 +28,7 @@ import {
   type DhtOperation,
   type DhtReport,
   dhtReport,
-  keyBytesMax,
   listedReplicasMax,
-  replicaCount,
-  valueBytesMax,
 } from './report.ts'
 
 /** How many members that have gone away a peer remembers. */
@@ -55,6 +55,8 @@ interface Trace {
   foundAtHop: number | null
 }
 
+type Settings = SettingsOf<typeof dhtActivity>
+
 type Step = StepTraceEvent<Kademlia>
 
 export class DhtModel implements ActivityModel<DhtReport> {
@@ -63,31 +65,38 @@ export class DhtModel implements ActivityModel<DhtReport> {
   report: DhtReport = { contacts: [], replicas: [], operation: null }
   latestVisit: DhtVisit | null = null
   readonly #group: RoomGroup<object>
-  readonly #table: RoomKademlia
+  readonly #channel
+  readonly #disk: ModelDisk<Durable<Kademlia>>
+  readonly #settings: Settings
   readonly #onChange: () => void
   readonly #isInClass: boolean
+  #table: RoomKademlia
+  #durable: Durable<Kademlia>
   #absent: readonly PeerId[] = []
   #node: KademliaNode | undefined
   #trace: Trace | null = null
   /** The latest value that this peer has stored, and the other peers that confirmed it. */
   #published: { readonly key: string; readonly value: string; holders: readonly PeerId[] } | null = null
 
-  static async open(options: ModelOptions): Promise<DhtModel> {
-    return new DhtModel(options, await openModelDisk(options, replicasFormat))
+  static async open(options: ModelOptions, settings?: Settings): Promise<DhtModel> {
+    return new DhtModel(options, await openModelDisk(options, replicasFormat), settings)
   }
 
-  constructor({ room, includesEveryone, signal, onChange }: ModelOptions, disk: ModelDisk<Durable<Kademlia>> = noDisk) {
+  constructor(
+    { room, includesEveryone, signal, onChange }: ModelOptions,
+    disk: ModelDisk<Durable<Kademlia>> = noDisk,
+    settings = defaultSettingsOf(dhtActivity, 'page'),
+  ) {
     this.self = room.self
+    this.#disk = disk
+    this.#durable = disk.saved ?? { values: [] }
+    this.#settings = settings
     this.#onChange = onChange
     this.#isInClass = includesEveryone ?? false
     this.#group = new RoomGroup(room, 'tabswarm dht', record({}), {}, includesEveryone)
-    const channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
-    this.#table = new RoomKademlia(this.#group, channel, {
-      options: dhtWidgetOptions,
-      storage: { durable: disk.saved, save: durable => disk.save(() => durable) },
-      onStep: (step, node) => this.#observe(step, node),
-    })
-    channel.onMessage((from, bytes) => this.#table.receive(from, bytes))
+    this.#channel = this.#group.channel('calls', { message: bytesOf(dhtMessageBytesMax) })
+    this.#table = this.#openTable()
+    this.#channel.onMessage((from, bytes) => this.#table.receive(from, bytes))
     watchReachability(this.#group, (peer, isReachable) => {
       const others = this.#absent.filter(other => other !== peer)
       this.#absent = isReachable ? others : [...others, peer].slice(-absentMax)
@@ -135,6 +144,45 @@ export class DhtModel implements ActivityModel<DhtReport> {
     })
   }
 
+  /**
+   * Takes a replica of each of the author's entries that belongs on this peer, without a message. It has the oldest possible
+   * version, so it never replaces a value that somebody has stored.
+   */
+  preload(keys: readonly string[]): void {
+    const { entries, replicas } = this.#settings
+    const belongsHere = (key: string) => byDistance([this.self, ...this.peers], key).indexOf(this.self) < replicas
+    const values = Object.entries(entries)
+      .filter(([key]) => keys.includes(key) && belongsHere(key) && this.storedValue(key) === null)
+      .map(([key, value]) => ({
+        key,
+        version: { value: toBase64Url(utf8Encode(value)), sequence: 0, signature: null },
+        expiresAtMs: Date.now() + dhtWidgetOptions.lifetimeMs,
+      }))
+    if (values.length === 0) return
+    this.#table.close()
+    void this.#save({ values: [...this.#durable.values, ...values] })
+    this.#table = this.#openTable()
+  }
+
+  #openTable(): RoomKademlia {
+    const { entries, replicas } = this.#settings
+    const [firstKey] = Object.keys(entries)
+    const members = reachableMembers(this.#group)
+    // Any peer in a bucket's range is a valid contact. The one farthest from the key shows the most hops that the IDs allow.
+    const all = () => (firstKey === undefined ? members.all() : byDistance(members.all(), firstKey).reverse())
+    return new RoomKademlia(this.#group, this.#channel, {
+      options: { ...dhtWidgetOptions, bucketSize: replicas },
+      members: { ...members, all },
+      storage: { durable: this.#durable, save: durable => this.#save(durable) },
+      onStep: (step, node) => this.#observe(step, node),
+    })
+  }
+
+  #save(durable: Durable<Kademlia>): Promise<void> | null {
+    this.#durable = durable
+    return this.#disk.save(() => durable)
+  }
+
   /** A large room takes seconds to notice a departure. With such small buckets, a lookup can meanwhile run into a dead end. */
   async #getWithRetry(key: string): Promise<Uint8Array | null> {
     const first = this.#table.get(key)
@@ -180,11 +228,12 @@ export class DhtModel implements ActivityModel<DhtReport> {
   }
 
   #placementOf(key: string, calls: readonly DhtCall[]): Pick<DhtOperation, 'closest' | 'missing'> {
+    const { replicas } = this.#settings
     const away = new Set([...this.#absent, ...calls.filter(({ tookMs }) => tookMs === null).map(({ to }) => to)])
     const all = byDistance([...new Set([this.self, ...this.peers, ...away])], key)
-    const closest = all.filter(peer => !away.has(peer)).slice(0, replicaCount)
+    const closest = all.filter(peer => !away.has(peer)).slice(0, replicas)
     const closer = all.slice(0, all.indexOf(closest.at(-1)!))
-    return { closest, missing: closer.filter(peer => away.has(peer)).slice(0, replicaCount) }
+    return { closest, missing: closer.filter(peer => away.has(peer)).slice(0, replicas) }
   }
 
   #observe(step: Step, node: KademliaNode): void {
@@ -229,7 +278,7 @@ function recordCalls(trace: Trace, { input, effects, atMs }: Step, node: Kademli
         ...open.call,
         tookMs: Math.round(atMs - open.sentAtMs),
         hasValue: typeof response === 'boolean' ? response : response.copy !== null,
-        referrals: typeof response === 'boolean' ? [] : response.closestPeers.slice(0, replicaCount),
+        referrals: typeof response === 'boolean' ? [] : response.closestPeers.slice(0, replicasMax),
       }
   }
   // Background republishing also sends STORE, but only a put sends it without having just run FIND_NODE.

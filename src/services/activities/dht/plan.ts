@@ -2,7 +2,7 @@
 // routing tables. The lookup itself then runs like any other.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { byDistance, type DhtReport, replicaCount } from './report.ts'
+import { byDistance, type DhtReport } from './report.ts'
 
 /**
  * Among five peers, one half of the ID tree has at least three, and a peer in the other half knows only one of them. For at
@@ -30,6 +30,7 @@ const candidateKeys = Array.from({ length: 16 }, (_, round) =>
 ).flat()
 
 export interface Tables {
+  readonly replicaCount: number
   readonly reports: ReadonlyMap<PeerId, DhtReport>
   readonly online: readonly PeerId[]
   /** The online peers that this page operates, the visitor first. */
@@ -37,7 +38,11 @@ export interface Tables {
 }
 
 /** The hop at which a lookup would reach a replica, if each peer refers it to its closest contact. */
-export function expectedHops({ reports, online }: Omit<Tables, 'local'>, caller: PeerId, key: string): number {
+export function expectedHops(
+  { replicaCount, reports, online }: Omit<Tables, 'local'>,
+  caller: PeerId,
+  key: string,
+): number {
   const holders = byDistance(online, key).slice(0, replicaCount)
   const path = [caller]
   while (!holders.includes(path.at(-1)!)) {
@@ -49,15 +54,16 @@ export function expectedHops({ reports, online }: Omit<Tables, 'local'>, caller:
   return path.length - 1
 }
 
-/** The peer on this page whose lookup takes two hops, or else the one whose lookup takes longest. */
+/** The peer on this page whose lookup takes two hops, or else longest. A peer with a replica, even an old one, takes none. */
 export function chooseReader(tables: Tables, key: string): PeerId | undefined {
-  const hopsOf = (peer: PeerId) => expectedHops(tables, peer, key)
+  const holdsKey = (peer: PeerId) => tables.reports.get(peer)?.replicas.some(replica => replica.key === key)
+  const hopsOf = (peer: PeerId) => (holdsKey(peer) ? 0 : expectedHops(tables, peer, key))
   return tables.local.find(peer => hopsOf(peer) === 2) ?? tables.local.toSorted((a, b) => hopsOf(b) - hopsOf(a))[0]
 }
 
 /** An unused key. It is ideal if this page can look it up in two hops, and can take one of its replicas offline. */
 export function chooseKey(tables: Tables): { readonly key: string; readonly isIdeal: boolean } {
-  const { reports, online, local } = tables
+  const { replicaCount, reports, online, local } = tables
   const used = new Set([...reports.values()].flatMap(({ replicas }) => replicas.map(({ key }) => key)))
   const unused = candidateKeys.filter(key => !used.has(key))
   const takesTwoHops = (key: string, readers = local) => readers.some(peer => expectedHops(tables, peer, key) === 2)

@@ -4,13 +4,10 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { bool, enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
 import { binaryDigits, xorDistance } from '../../../protocols/kademlia/routing-table.ts'
 import { idBits, idOf } from '../../../protocols/shared/distributed-hash-tables/hashed-id.ts'
-import { dhtWidgetOptions } from '../../node/protocol-options.ts'
+import { keyBytesMax, replicasMax, valueBytesMax } from './definition.ts'
 
-export const keyBytesMax = 64
-export const valueBytesMax = 256
 export const listedReplicasMax = 32
 export const callsMax = 16
-export const replicaCount = dhtWidgetOptions.bucketSize
 
 const key = textOf(keyBytesMax)
 
@@ -26,7 +23,7 @@ const call = record({
   tookMs: nullable(uint),
   /** Whether the receiver had the value or, after STORE, has it now. */
   hasValue: bool,
-  referrals: list(peer, replicaCount),
+  referrals: list(peer, replicasMax),
 })
 export type DhtCall = Infer<typeof call>
 
@@ -41,9 +38,9 @@ const operation = record({
   /** Where a get found its value. That is the caller itself after zero hops. */
   source: nullable(record({ peer, hops: uint })),
   /** The reachable members that were closest to the key, which may include the caller. */
-  closest: list(peer, replicaCount),
+  closest: list(peer, replicasMax),
   /** Members that would have been among the closest, but were offline or had left. */
-  missing: list(peer, replicaCount),
+  missing: list(peer, replicasMax),
   /** On the caller's wall clock. It increases with each of the caller's operations. */
   endedAtMs: uint,
   tookMs: uint,

@@ -1,23 +1,31 @@
 // The session of the DHT activity. It follows the latest put or get of any peer, and shows the table from that key's point of view.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { msg } from '../../../engine/core/text.ts'
 import type { ModelOptions } from '../activity-model.ts'
+import { ActionError, type EventsOf, SettingError } from '../definition.ts'
 import { hasWitnessed, type Scene } from '../scene.ts'
-import { type ActionHandlers, ActivitySession } from '../session.ts'
+import { type ActionHandlers, ActivitySession, type Roles } from '../session.ts'
 import { captionOf } from './captions.ts'
 import { dhtActivity } from './definition.ts'
 import type { DhtModel } from './dht-model.ts'
-import { chooseKey, type Tables } from './plan.ts'
+import { chooseKey, chooseReader, type Tables } from './plan.ts'
 import type { DhtReport } from './report.ts'
-import { type Focus, isWitnessed, onlinePeersOf, type Step, type Story, storyOf } from './story.ts'
+import { type Focus, hasReplica, isWitnessed, onlinePeersOf, type Step, type Story, storyOf } from './story.ts'
 
 type Definition = typeof dhtActivity
+type Events = EventsOf<Definition>
+type NameOf = (peer: PeerId) => string
+
+/** A page's only peer waits this long for others, before it concludes that all of the author's entries belong on it. */
+const aloneMs = 3000
 
 export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport, Story> {
   readonly definition = dhtActivity
   protected readonly actions: ActionHandlers<Definition, DhtModel> = {
-    put: (model, { key, value }) => operate(model, () => model.put(key, value)),
-    get: (model, { key }) => operate(model, () => model.get(key)),
+    store: async (model, { key, value }) =>
+      storeOf(await this.#operate(model, key, () => model.put(key, value)), this.#nameOf),
+    lookUp: async (model, { key }) => lookupOf(await this.#operate(model, key, () => model.get(key)), this.#nameOf),
   }
 
   /** When each peer's latest known operation ended. */
@@ -27,9 +35,17 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   #focus: Focus | null = null
   /** An operation is not replayed again when a change is undone, as it is when a holder has only moved to another tab. */
   #interrupted: Focus | null = null
+  /** The author's entries are stored once, and the snapshot after that shows them. */
+  #entries: 'pending' | 'stored' | 'shown' = Object.keys(this.settings.entries).length > 0 ? 'pending' : 'shown'
+  #aloneTimer: ReturnType<typeof setTimeout> | undefined
+  #hasWaitedAlone = false
 
-  /** Each node here must also know exactly which of the others it can reach. */
   override get isReady(): boolean {
+    return this.#entries === 'shown' && this.#areTablesCurrent
+  }
+
+  /** Whether each node here knows exactly which of the others it can reach. */
+  get #areTablesCurrent(): boolean {
     return (
       this.isSettled &&
       [...this.models].every(([peer, model]) => {
@@ -42,25 +58,43 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   }
 
   tablesIn(scene: Scene<DhtReport>): Tables {
-    const local = [...this.models.keys()].filter(({ isOnline }) => isOnline).map(({ id }) => id)
-    return { reports: scene.reports, online: onlinePeersOf(scene), local }
+    const online = onlinePeersOf(scene)
+    const local = [...this.models.keys()]
+      .filter(({ id, isOnline }) => isOnline && online.includes(id))
+      .map(({ id }) => id)
+    return { replicaCount: this.settings.replicas, reports: scene.reports, online, local }
+  }
+
+  override close(): void {
+    clearTimeout(this.#aloneTimer)
+    super.close()
   }
 
   protected async openModel(options: ModelOptions): Promise<DhtModel> {
     const { DhtModel } = await import('./dht-model.ts')
     options.signal.throwIfAborted()
-    return await DhtModel.open(options)
+    return await DhtModel.open(options, this.settings)
+  }
+
+  protected override actorFor(_action: string, { key }: Readonly<Record<string, any>>): DhtModel {
+    const reader = this.snapshot && chooseReader(this.tablesIn(this.snapshot.scene), key)
+    return [...this.models.values()].find(({ self }) => self === reader) ?? this.actor
+  }
+
+  protected override rolesIn({ closest, holders, focus }: Story): Roles<Definition> {
+    return { closest: closest.slice(0, 1), holders, caller: focus === null ? [] : [focus.caller] }
   }
 
   protected advance(scene: Scene<DhtReport>): Story {
+    this.#storeEntries(scene)
     this.#latestOperations = this.#newOperations(scene)
-    const story = storyOf(scene, this.chooseSubject(this.#latestOperations, scene))
+    const story = storyOf(scene, this.chooseSubject(this.#latestOperations, scene), this.settings.replicas)
     const { key, focus, steps, change } = story
     if (change !== null) this.#interrupted = focus
     const isNews = story.isNews && focus !== this.#interrupted
-    const hasReplica = ({ replicas }: DhtReport) => replicas.some(replica => replica.key === key)
+    const listsKey = ({ replicas }: DhtReport) => replicas.some(replica => replica.key === key)
     const isPast = ({ type, to }: Step) =>
-      type === 'copy' ? !to.some(peer => hasWitnessed(scene, peer, hasReplica)) : !isNews
+      type === 'copy' ? !to.some(peer => hasWitnessed(scene, peer, listsKey)) : !isNews
     this.replay.follow(JSON.stringify([focus?.operation.endedAtMs, steps]), steps, steps.filter(isPast).length)
     return story
   }
@@ -72,7 +106,7 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
       // Clocks differ between devices, so a new operation on this page wins even if another seems to be later.
       if (isLater || scene.peers.isLocal(next.caller)) this.#focus = next
     }
-    return this.#focus ?? chooseKey(this.tablesIn(scene)).key
+    return this.#focus ?? Object.keys(this.settings.entries)[0] ?? chooseKey(this.tablesIn(scene)).key
   }
 
   protected captionOf(story: Story, scene: Scene<DhtReport>): string {
@@ -81,12 +115,45 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
 
   /** The picture shows only one of several concurrent lookups. */
   protected override announceNews(_story: Story, scene: Scene<DhtReport>): void {
-    for (const { caller, operation } of this.#latestOperations) {
-      const { type, key, value, source, endedAtMs } = operation
-      if (type === 'put' || !isWitnessed(scene, { caller, operation })) continue
-      const detail = { caller: scene.peers.nameOf(caller), key, value, hops: source?.hops ?? null }
-      this.announce('lookup', `${caller} ${endedAtMs}`, detail)
+    for (const focus of this.#latestOperations.filter(focus => isWitnessed(scene, focus))) {
+      const { type, hasFailed, endedAtMs } = focus.operation
+      const id = `${focus.caller} ${endedAtMs}`
+      if (type === 'get') this.announce('lookup', id, lookupOf(focus, this.#nameOf))
+      else if (!hasFailed) this.announce('store', id, storeOf(focus, this.#nameOf))
     }
+  }
+
+  readonly #nameOf: NameOf = peer => this.snapshot?.scene.peers.nameOf(peer) ?? peer
+
+  /** A peer reports only its latest operation, so the next one starts only after a snapshot has seen that. */
+  async #operate(model: DhtModel, key: string, start: () => Promise<void>): Promise<Focus> {
+    if (key === '') throw new SettingError(msg('The key must not be empty.'))
+    do await this.waitFor(() => !model.isBusy)
+    while (model.isBusy)
+    await start()
+    const { operation } = model.report
+    if (operation === null || operation.hasFailed)
+      throw new ActionError(msg('The request for “{key}” failed, because the closest peers did not reply.', { key }))
+    return { caller: model.self, operation }
+  }
+
+  /** Skips the keys that some peer is known to have. If that peer is down, the value has to stay lost. */
+  #storeEntries(scene: Scene<DhtReport>): void {
+    if (this.#entries === 'stored') this.#entries = 'shown'
+    if (this.#entries !== 'pending' || !this.#areTablesCurrent) return
+    const models = [...this.models.values()]
+    if (models.every(({ peers }) => peers.length === 0) && !this.#hasWaitedAlone) {
+      this.#aloneTimer ??= setTimeout(() => {
+        this.#hasWaitedAlone = true
+        this.refresh()
+      }, aloneMs)
+      return
+    }
+    const isStored = (key: string) => scene.peers.members.some(({ id }) => hasReplica(scene, id, key))
+    const keys = Object.keys(this.settings.entries).filter(key => !isStored(key))
+    for (const model of models) model.preload(keys)
+    this.#entries = 'stored'
+    this.refresh()
   }
 
   #newOperations({ reports }: Scene<DhtReport>): Focus[] {
@@ -98,8 +165,10 @@ export class DhtSession extends ActivitySession<Definition, DhtModel, DhtReport,
   }
 }
 
-async function operate(model: DhtModel, start: () => Promise<void>): Promise<void> {
-  if (model.isBusy) throw new Error('The peer is still busy with its previous request.')
-  await start()
-  if (model.report.operation?.hasFailed) throw new Error('The request failed, because the closest peers did not reply.')
+function lookupOf({ caller, operation: { key, value, source } }: Focus, nameOf: NameOf): Events['lookup'] {
+  return { caller: nameOf(caller), key, value, hops: source?.hops ?? null, holder: source && nameOf(source.peer) }
+}
+
+function storeOf({ caller, operation: { key, value, closest } }: Focus, nameOf: NameOf): Events['store'] {
+  return { caller: nameOf(caller), key, value: value ?? '', holders: closest.map(nameOf) }
 }

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { hasWitnessed, namedPeersMax, type Scene } from '../scene.ts'
 import { ShortIds } from './id-tree.ts'
-import { byDistance, type DhtCall, type DhtOperation, type DhtReport, replicaCount } from './report.ts'
+import { byDistance, type DhtCall, type DhtOperation, type DhtReport } from './report.ts'
 
 /** In a large swarm, the peers that play no part in the story are only dots. */
 const namedInCrowdMax = 8
@@ -21,7 +21,7 @@ export type Step = { readonly from: PeerId; readonly to: readonly PeerId[] } & (
   | { readonly type: 'search' | 'store' | 'check' | 'copy' }
 )
 
-/** How the key's closest peers have changed since the operation. */
+/** How the key's closest peers have changed since the operation, or since the author's entry was stored. */
 interface Change {
   readonly type: 'lost' | 'returned' | 'joined'
   readonly peers: readonly PeerId[]
@@ -29,6 +29,7 @@ interface Change {
 
 export interface Story {
   readonly key: string
+  readonly replicaCount: number
   readonly focus: Focus | null
   /** Whether the operation ran while this page was watching. */
   readonly isNews: boolean
@@ -48,6 +49,10 @@ export interface Story {
 export const hasReplica = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): boolean =>
   reports.get(peer)?.replicas.some(replica => replica.key === key) ?? false
 
+/** A peer that has preloaded its replica, or loaded it from its disk, counts as the sender. */
+const senderOf = ({ reports }: Scene<DhtReport>, peer: PeerId, key: string): PeerId | undefined =>
+  reports.get(peer)?.replicas.find(replica => replica.key === key)?.from
+
 export const onlinePeersOf = ({ peers }: Scene<DhtReport>): PeerId[] =>
   peers.members.filter(({ isOnline }) => isOnline).map(({ id }) => id)
 
@@ -55,15 +60,16 @@ export const isWitnessed = (scene: Scene<DhtReport>, { caller, operation }: Focu
   hasWitnessed(scene, caller, first => first.operation?.endedAtMs === operation.endedAtMs)
 
 /** `subject` is an operation, or only a key if there has been none yet. */
-export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story {
+export function storyOf(scene: Scene<DhtReport>, subject: Focus | string, replicaCount: number): Story {
   const [focus, key] = typeof subject === 'string' ? [null, subject] : [subject, subject.operation.key]
   const online = byDistance(onlinePeersOf(scene), key)
   const closest = online.slice(0, replicaCount)
   const holders = online.filter(peer => hasReplica(scene, peer, key))
   const missed = focus?.operation.missing.filter(peer => hasReplica(scene, peer, key)) ?? []
-  const change = focus && changeSince(focus, online, missed)
-  const steps = focus === null ? [] : change === null ? stepsOf(focus) : copiesOf(scene, key, change, closest, focus)
   const members = scene.peers.members.map(({ id }) => id)
+  const before = focus?.operation.closest ?? members.filter(peer => senderOf(scene, peer, key) === peer)
+  const change = focus === null ? lossAmong(before, online) : changeSince(focus, online, closest, missed)
+  const steps = change !== null ? copiesOf(scene, key, change, closest, before) : focus === null ? [] : stepsOf(focus)
   const involved = new Set([
     ...closest,
     ...(change?.peers ?? missed),
@@ -72,7 +78,7 @@ export function storyOf(scene: Scene<DhtReport>, subject: Focus | string): Story
   const cast = [...involved].slice(0, namedInCrowdMax)
   const named = members.length > namedPeersMax ? cast : [...new Set([...members, ...cast])]
   const isNews = focus !== null && isWitnessed(scene, focus)
-  return { key, focus, isNews, closest, holders, missed, change, steps, named, ids: new ShortIds(named) }
+  return { key, replicaCount, focus, isNews, closest, holders, missed, change, steps, named, ids: new ShortIds(named) }
 }
 
 /** A replica appears once the replay has delivered it. It is idle while its peer is away or no longer among the closest. */
@@ -109,19 +115,23 @@ export function acquaintanceAt(story: Story, position: number, peer: PeerId): Ac
   return referral === undefined ? { type: 'unknown' } : { type: 'referred', by: referral.to }
 }
 
+function lossAmong(holders: readonly PeerId[], online: readonly PeerId[]): Change | null {
+  const peers = holders.filter(peer => !online.includes(peer))
+  return peers.length === 0 ? null : { type: 'lost', peers }
+}
+
 function changeSince(
   { caller, operation }: Focus,
   online: readonly PeerId[],
+  closest: readonly PeerId[],
   missed: readonly PeerId[],
 ): Change | null {
   const wasAlone = operation.calls.length === 0 && !online.includes(caller)
-  if (operation.value === null || wasAlone) return null
-  const changes: Change[] = [
-    { type: 'lost', peers: operation.closest.filter(peer => !online.includes(peer)) },
-    { type: 'returned', peers: missed.filter(peer => online.includes(peer)) },
-    { type: 'joined', peers: online.slice(0, replicaCount).filter(peer => !operation.closest.includes(peer)) },
-  ]
-  return changes.find(({ peers }) => peers.length > 0) ?? null
+  if (wasAlone) return null
+  const returned: Change = { type: 'returned', peers: missed.filter(peer => online.includes(peer)) }
+  const joined: Change = { type: 'joined', peers: closest.filter(peer => !operation.closest.includes(peer)) }
+  const changes = operation.value === null ? [returned] : [lossAmong(operation.closest, online), returned, joined]
+  return changes.find(change => change !== null && change.peers.length > 0) ?? null
 }
 
 function stepsOf({ caller: from, operation: { type, calls, source } }: Focus): Step[] {
@@ -137,15 +147,15 @@ function stepsOf({ caller: from, operation: { type, calls, source } }: Focus): S
 
 /** How the peers that have become responsible for the key got their replicas. */
 function copiesOf(
-  { reports }: Scene<DhtReport>,
+  scene: Scene<DhtReport>,
   key: string,
   change: Change,
   closest: readonly PeerId[],
-  { operation }: Focus,
+  before: readonly PeerId[],
 ): Step[] {
   if (change.type === 'returned') return []
   return closest.flatMap((peer): Step[] => {
-    const from = reports.get(peer)?.replicas.find(replica => replica.key === key)?.from ?? peer
-    return from === peer || operation.closest.includes(peer) ? [] : [{ type: 'copy', from, to: [peer] }]
+    const from = senderOf(scene, peer, key) ?? peer
+    return from === peer || before.includes(peer) ? [] : [{ type: 'copy', from, to: [peer] }]
   })
 }

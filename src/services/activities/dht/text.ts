@@ -4,7 +4,7 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { type CardContext, namedPeersMax, type Scene } from '../scene.ts'
 import type { Snapshot } from '../session.ts'
 import { locationOf, type TextSection } from '../text-view.ts'
-import { byDistance, type DhtCall, type DhtReport, replicaCount } from './report.ts'
+import { byDistance, type DhtCall, type DhtReport } from './report.ts'
 import { type Focus, onlinePeersOf, replicaAt, type Step, type Story } from './story.ts'
 
 export const describeDht = ({ scene, picture: story, replay }: Snapshot<DhtReport, Story>): TextSection[] => [
@@ -116,10 +116,13 @@ function placementSection(story: Story, position: number, scene: Scene<DhtReport
     ),
     closest.length === 0
       ? t('All peers are offline, so none of them can store a replica.')
-      : t('The value belongs on the {count} closest peers that are online: {names}.', {
-          count: replicaCount,
-          names: peers.listOf(closest),
-        }),
+      : t(
+          'The value belongs on the {count, plural, one {closest peer that is} other {# closest peers that are}} online: {names}.',
+          {
+            count: closest.length,
+            names: peers.listOf(closest),
+          },
+        ),
     unlisted === 0 ? '' : t('The tables leave out {count} other peers.', { count: unlisted }),
   ]
   return {

@@ -7,14 +7,13 @@ import type { SnapshotOf } from '../session.ts'
 import { type Experiment, type Subject, Tour, type TourOptions } from '../tour.ts'
 import type { DhtModel } from './dht-model.ts'
 import { chooseKey, chooseReader, peersForTwoHops, type Tables } from './plan.ts'
-import { replicaCount } from './report.ts'
 import { DhtSession } from './session.ts'
 import { hasReplica, onlinePeersOf } from './story.ts'
 
 export class DhtTour extends Tour<DhtSession> {
   /** How many puts and gets the tour has made. Each one replaces what the visitor had typed into the card. */
   operationCount = 0
-  #tables: Tables = { reports: new Map(), online: [], local: [] }
+  #tables: Tables = { replicaCount: 0, reports: new Map(), online: [], local: [] }
 
   constructor(swarm: PageSwarm, options: TourOptions<DhtSession>) {
     super(swarm, host => new DhtSession(host, options))
@@ -47,23 +46,23 @@ export class DhtTour extends Tour<DhtSession> {
 
   #chooseExperiment({ picture, scene: { peers } }: SnapshotOf<DhtSession>): Experiment {
     const { t, swarm } = this
-    const { focus, key, change, holders, missed } = picture
+    const { replicaCount, focus, key, change, holders, missed } = picture
     const { local } = this.#tables
     const [offline] = this.offlinePeers
     const reader = chooseReader(this.#tables, key)
-    const isStored = holders.length > 0 && focus?.operation.value != null
+    const isStored = holders.length > 0 && focus?.operation.value !== null
     const lookUp = (reader: PeerId, label?: string): Experiment => ({
       label:
         label ?? (peers.isYou(reader) ? t('Look it up') : t('Look it up from {name}', { name: peers.nameOf(reader) })),
       run: () => this.#operate(reader).get(key),
     })
     if (isStored && change?.type === 'lost' && reader !== undefined) {
-      const hasAsked = focus.operation.type === 'get' && local.includes(focus.caller)
+      const hasAsked = focus?.operation.type === 'get' && local.includes(focus.caller)
       return hasAsked ? lookUp(focus.caller, t('Look it up again')) : lookUp(reader)
     }
     if (offline !== undefined) return this.#setOnline(offline, true)
     if (!isStored || reader === undefined) return this.#store(t('Store a value'))
-    if (focus.operation.type === 'put') return lookUp(reader)
+    if (focus?.operation.type !== 'get') return lookUp(reader)
     const holderAmong = (candidates: readonly Subject[]) =>
       holders.slice(0, replicaCount).flatMap(holder => candidates.find(({ id }) => id === holder) ?? [])[0]
     // The visitor stays online if another holder will do, and the page keeps a peer that can repeat the lookup.

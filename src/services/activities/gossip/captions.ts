@@ -1,11 +1,13 @@
 // The captions of the gossip activity: what to try, what the replay shows, and how far a rumor got.
 
+import type { SettingsOf } from '../definition.ts'
 import { type CardContext, type Scene, silenceCaption } from '../scene.ts'
+import type { gossipActivity } from './definition.ts'
 import { type GossipPicture, isOutOfStep, peersThatAre } from './picture.ts'
-import type { GossipReport, GossipSettings } from './report.ts'
+import type { GossipReport } from './report.ts'
 import type { Arrival, Spread } from './spread.ts'
 
-type Settings = Omit<GossipSettings, 'version'>
+type Settings = Pick<SettingsOf<typeof gossipActivity>, 'router' | 'fanout' | 'repair'>
 
 export function captionOf(picture: GossipPicture, scene: Scene<GossipReport>, settings: Settings): string {
   const { t, peers } = scene
@@ -68,6 +70,11 @@ function resultCaption(spread: Spread, picture: GossipPicture, scene: Scene<Goss
       return t('{name} is offline, so the rumor cannot spread yet.', { name: peers.nameOf(spread.author) })
     if (isGossipsub)
       return t('The rumor has not reached {names}. Gossipsub repairs such losses for only a few seconds.', values)
+    if (settings.repair === 'none' && missing.some(id => peers.get(id)?.isOnline))
+      return t(
+        'The rumor has died out, and {informed} of {total} peers know it. Each of them pushed it only once, and no push reached {names}.',
+        { ...values, informed: spread.holders.size, total: peers.members.length },
+      )
     return missing.some(id => peers.get(id)?.isOnline)
       ? t(
           'No push has reached {names}. Anti-entropy will fill the gap: peers regularly compare what they know.',

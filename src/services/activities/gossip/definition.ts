@@ -1,12 +1,21 @@
 // Declares the gossip activity.
 
-import { bool, enumOf, intBetween, text, uint } from '../../../engine/core/schema.ts'
+import { bool, enumOf, intBetween, text, textOf, uint } from '../../../engine/core/schema.ts'
 import { msg } from '../../../engine/core/text.ts'
 import { defineActivity, peerName } from '../definition.ts'
 
 export const fanoutMax = 6
+export const textBytesMax = 256
 
 const perHop = (seconds: number) => msg('{seconds} s per hop', { seconds })
+
+const spreadParameters = {
+  text: textOf(textBytesMax),
+  fanout: intBetween(1, fanoutMax),
+  repair: enumOf('anti-entropy', 'none'),
+}
+
+const outcome = { text, author: peerName, reached: uint, missed: uint, hops: uint, messages: uint, duplicates: uint }
 
 export const gossipActivity = defineActivity({
   kind: 'gossip',
@@ -17,7 +26,7 @@ export const gossipActivity = defineActivity({
   hasFreeText: true,
   settings: {
     fanout: {
-      schema: intBetween(1, fanoutMax),
+      schema: spreadParameters.fanout,
       default: 2,
       classDefault: 3,
       isLive: true,
@@ -30,6 +39,21 @@ export const gossipActivity = defineActivity({
       only: 'page',
       isLive: true,
       description: 'Selects rumor mongering or libp2p’s gossipsub, whose mesh degree is the fanout.',
+    },
+    repair: {
+      schema: spreadParameters.repair,
+      default: 'anti-entropy',
+      only: 'page',
+      isLive: true,
+      description:
+        'Whether this page’s peers regularly compare their rumors with others, and so repair what the pushes missed.',
+    },
+    rumor: {
+      schema: spreadParameters.text,
+      default: '',
+      only: 'page',
+      isLive: true,
+      description: 'The text of the first rumor, for the card, `autoplay` and `spread()`.',
     },
     pace: {
       schema: enumOf('0', '1', '2', '4'),
@@ -50,7 +74,18 @@ export const gossipActivity = defineActivity({
     },
   },
   actions: {
-    spread: { parameters: { text }, description: 'Starts a rumor.' },
+    spread: {
+      parameters: spreadParameters,
+      defaults: { text: '', fanout: undefined, repair: undefined },
+      result: outcome,
+      description:
+        'Starts a rumor, and resolves once the pushes have ended. `fanout` and `repair` change those settings first.',
+    },
+  },
+  roles: {
+    author: 'The peer that started the newest rumor.',
+    informed: 'The peers that know the newest rumor.',
+    uninformed: 'The peers that do not know it.',
   },
   classActions: {
     'pick-starter': {
@@ -61,8 +96,9 @@ export const gossipActivity = defineActivity({
   },
   events: {
     rumor: {
-      detail: { text, author: peerName, hops: uint },
-      description: 'A new rumor has reached every other peer that is online.',
+      detail: outcome,
+      description:
+        'A rumor’s pushes have ended. `reached` includes the author, and `messages` counts the copies that arrived. No number includes repairs by anti-entropy.',
     },
   },
 })

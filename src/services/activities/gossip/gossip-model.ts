@@ -15,12 +15,13 @@ import { viaOtherPeers } from '../../../network/transport/network-adapter.ts'
 import { type GossipNode, gossip } from '../../../protocols/gossip/protocol.ts'
 import { type Gossip, keysMax, schema } from '../../../protocols/gossip/schemas.ts'
 import { SavedFormat } from '../../../storage/format.ts'
-import { gossipOptions, pacedGossipOptions } from '../../node/protocol-options.ts'
+import { gossipOptions, pacedGossipOptions, withoutAntiEntropy } from '../../node/protocol-options.ts'
 import { type NodeMembers, type RunningNode, runNode } from '../../node/run-node.ts'
 import { reachablePeers } from '../../reachability.ts'
 import { RoomGroup } from '../../room-group.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 import { type ModelDisk, noDisk, openModelDisk } from '../model-disk.ts'
+import { textBytesMax } from './definition.ts'
 import { openGossipsubTopic } from './gossipsub-topic.ts'
 import {
   copiesMax,
@@ -32,7 +33,6 @@ import {
   gossipSettings,
   meshPeersMax,
   rumorFields,
-  textBytesMax,
 } from './report.ts'
 
 const rumor = record({
@@ -67,6 +67,7 @@ export class GossipModel implements ActivityModel<GossipReport> {
   readonly #disk: ModelDisk<SavedGossip>
   #node: RunningNode<Gossip, GossipNode>
   #paceMs = 0
+  #hasAntiEntropy = true
   #durable: Durable<Gossip>
   #rumors: readonly Rumor[]
   #mesh: readonly PeerId[] = []
@@ -132,25 +133,40 @@ export class GossipModel implements ActivityModel<GossipReport> {
     this.#restartNode(this.settings.fanout)
   }
 
+  /** Without anti-entropy, this peer starts no exchanges. It still answers those of others. */
+  setAntiEntropy(hasAntiEntropy: boolean): void {
+    if (hasAntiEntropy === this.#hasAntiEntropy) return
+    this.#hasAntiEntropy = hasAntiEntropy
+    this.#restartNode(this.settings.fanout)
+  }
+
   /** Applies settings that another peer has chosen, unless this peer has newer ones. */
   adopt(settings: GossipSettings): void {
     if (isNewer(settings, this.settings)) this.#applySettings(settings)
   }
 
-  async send(fullText: string): Promise<void> {
+  /** Resolves with the rumor's ID. */
+  async send(fullText: string): Promise<string> {
     const text = truncateText(fullText, textBytesMax)
     const timestamp = timestampAfter(Number.parseInt(this.#rumors.at(-1)?.id ?? '', 10) || 0)
     const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
     const topic = this.#topic
     this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub', 0)
-    if (topic === null) return void (await this.#node.request({ type: 'write', key: id, value: text }))
-    await this.#save()
-    await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
+    if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
+    else {
+      await this.#save()
+      await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
+    }
+    return id
   }
 
   #startNode(fanout: number): RunningNode<Gossip, GossipNode> {
     return runNode({
-      protocol: gossip({ ...pacedGossipOptions(this.#paceMs), fanout }),
+      protocol: gossip({
+        ...pacedGossipOptions(this.#paceMs),
+        ...(this.#hasAntiEntropy ? {} : withoutAntiEntropy),
+        fanout,
+      }),
       members: this.#overlayNeighbors(),
       send: (to, message) => {
         if (message.type === 'rumors') for (const { key } of message.updates) this.#recordPush(key, to)

@@ -2,9 +2,8 @@
 // from everyone's report.
 
 import { enumOf, type Infer, list, nullable, peer, record, textOf, uint } from '../../../engine/core/schema.ts'
-import { gossipActivity } from './definition.ts'
+import { gossipActivity, textBytesMax } from './definition.ts'
 
-export const textBytesMax = 256
 export const copiesMax = 32
 export const meshPeersMax = 128
 

@@ -1,7 +1,9 @@
 // Reconstructs how the newest rumor spread, from the copies that each peer says it received.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import type { EventsOf } from '../definition.ts'
 import type { Scene } from '../scene.ts'
+import type { gossipActivity } from './definition.ts'
 import type { GossipCopy, GossipReport } from './report.ts'
 
 export interface Arrival {
@@ -29,6 +31,8 @@ export interface Spread {
   /** The copies whose path back to the author is known, in the groups that are animated together: by wave, then by hop. */
   readonly steps: readonly (readonly Arrival[])[]
 }
+
+export type Outcome = EventsOf<typeof gossipActivity>['rumor']
 
 /** Null if no peer that is present has a rumor. */
 export function traceSpread({ peers, reports }: Pick<Scene<GossipReport>, 'peers' | 'reports'>): Spread | null {
@@ -58,6 +62,22 @@ export function traceSpread({ peers, reports }: Pick<Scene<GossipReport>, 'peers
   arrivals.sort((left, right) => left.wave - right.wave || left.hop - right.hop)
   const firsts = new Map(arrivals.filter(({ index }) => index === 0).map(arrival => [arrival.to, arrival]))
   return { id, text, author, holders, firsts, steps: groupByHop(arrivals) }
+}
+
+/** What the first wave achieved and cost. Anti-entropy goes on indefinitely, so its repairs do not count. */
+export function outcomeOf({ text, author, steps }: Spread, { peers }: Pick<Scene<GossipReport>, 'peers'>): Outcome {
+  const pushes = steps.flat().filter(({ wave }) => wave === 0)
+  const firsts = pushes.filter(({ index }) => index === 0)
+  const isReached = (id: PeerId) => id === author || firsts.some(({ to }) => to === id)
+  return {
+    text,
+    author: author === null ? '' : peers.nameOf(author),
+    reached: 1 + firsts.length,
+    missed: peers.members.filter(({ id }) => !isReached(id)).length,
+    hops: firsts.at(-1)?.hop ?? 0,
+    messages: pushes.length,
+    duplicates: pushes.length - firsts.length,
+  }
 }
 
 function groupByHop(arrivals: readonly Arrival[]): Arrival[][] {

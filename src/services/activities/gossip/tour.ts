@@ -6,7 +6,6 @@ import type { SnapshotOf } from '../session.ts'
 import { type Experiment, Tour, type TourOptions } from '../tour.ts'
 import { isOutOfStep } from './picture.ts'
 import type { GossipSettings } from './report.ts'
-import { suggestedRumor } from './rumors.ts'
 import { GossipSession } from './session.ts'
 
 export class GossipTour extends Tour<GossipSession> {
@@ -68,11 +67,14 @@ export class GossipTour extends Tour<GossipSession> {
     if (session.settings.router === 'gossipsub') return { label: t('Back to rumor mongering'), run: switchTo('rumors') }
     const subject = this.subjects[0] ?? swarm.peers[0]
     if (subject !== undefined && this.#missedId !== picture.spread.id) return this.presenceExperiment(subject, false)
-    const hasCaughtUp = [...swarm.peers, ...this.subjects].every(({ id }) => picture.spread?.holders.has(id))
+    const hasCaughtUp =
+      session.settings.repair === 'none' ||
+      [...swarm.peers, ...this.subjects].every(({ id }) => picture.spread?.holders.has(id))
     return { label: t('Try gossipsub'), run: hasCaughtUp ? switchTo('gossipsub') : undefined }
   }
 
   #spreadRumor(): Promise<unknown> {
-    return this.session.perform('spread', { text: suggestedRumor(this.session.actor, this.t) })
+    const { actor } = this.session
+    return actor.send(this.session.suggestionFor(actor))
   }
 }

@@ -49,7 +49,7 @@ const cases: readonly Case[] = [
       const keys = Array.from({ length: 200 }, (_, index) => `${index}`)
       const ids = swarm.peers.map(({ id }) => id)
       const key = keys.find(key => byDistance(ids, key)[0] === ids[0])
-      await settle(session.perform('put', { key, value: 'Friday' }))
+      await settle(session.perform('store', { key, value: 'Friday' }, 'Elk'))
     },
     loss: /Its copy of “\d+” is gone, but .* still holds? one\./,
     steps: [/^Look it up/],
@@ -140,7 +140,7 @@ async function openTwoTabs<ItsTour extends Tour>(openPage: () => ItsTour): Promi
 
 describe.each([
   [gossipActivity, GossipTour, 'spread', { text: 'Mine' }, 'No other peer had heard its newest rumor'],
-  [dhtActivity, DhtTour, 'put', { key: 'mine', value: '1' }, 'No online peer has another copy of “mine”'],
+  [dhtActivity, DhtTour, 'store', { key: 'mine', value: '1' }, 'No online peer has another copy of “mine”'],
   [documentActivity, DocumentTour, 'insert', { text: 'mine' }, 'Its offline edits are only on its disk.'],
   [proofOfWorkActivity, ProofOfWorkTour, 'mine', {}, 'Its newest block had reached no other peer'],
 ] as const)('an offline peer’s tab', (definition, TourClass: Case['TourClass'], action, parameters, loss) => {

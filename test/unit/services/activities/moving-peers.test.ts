@@ -53,7 +53,7 @@ const dht: Case<DhtSession> = {
   Session: DhtSession,
   holderCount: 2,
   async change(peers, name) {
-    await settle(peers.session(name).perform('put', { key: name, value: 'value' }))
+    await settle(peers.session(name).perform('store', { key: name, value: 'value' }))
     return model => model.storedValue(name) === 'value'
   },
 }
@@ -183,7 +183,7 @@ it('finds a value although its holders move during the lookup, and does not repl
   const interrupted = reader.actor.get('Elk')
   await peers.move(holders)
   await settle(interrupted)
-  await settle(reader.perform('get', { key: 'Elk' }))
+  await settle(reader.perform('lookUp', { key: 'Elk' }))
   expect(reader.actor.report.operation?.value).toBe('value')
 })
 

@@ -2,7 +2,13 @@
 
 import { afterEach, expect, vi } from 'vitest'
 import { english } from '../../../../src/locales/translator.ts'
-import { type ActivityDefinition, defaultSettingsOf } from '../../../../src/services/activities/definition.ts'
+import {
+  type ActivityDefinition,
+  checkParameters,
+  defaultSettingsOf,
+} from '../../../../src/services/activities/definition.ts'
+import { publicActionsOf } from '../../../../src/services/activities/public-actions.ts'
+import { steer } from '../../../../src/services/activities/steering.ts'
 import type { Tour, TourOptions } from '../../../../src/services/activities/tour.ts'
 import type { PageRoom } from '../../../../src/services/page/page-room.ts'
 import type { PageSwarm } from '../../../../src/services/page/swarm.ts'
@@ -26,6 +32,12 @@ export async function settle<Value>(promise: Promise<Value>): Promise<Value> {
   void Promise.allSettled([promise]).then(() => (isSettled = true))
   await until(() => isSettled)
   return await promise
+}
+
+/** Requests an action as the element's method does. */
+export function act(tour: Tour, name: string, parameters: object = {}): Promise<any> {
+  const action = publicActionsOf(tour.session.definition)[name]!
+  return settle(steer(tour, name, checkParameters(name, action, parameters)))
 }
 
 /** Waits until the tour offers this experiment, and performs it. */

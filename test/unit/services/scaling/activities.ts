@@ -38,10 +38,10 @@ export const activityWorkloads: Readonly<Record<string, ActivityWorkload>> = {
     async run({ students }) {
       const inParallel = (action: string, parametersOf: (index: number) => object) =>
         settled(Promise.all(students.map((student, index) => perform(student, action, parametersOf(index)))))
-      await inParallel('put', index => ({ key: `key ${index}`, value: `value ${index}` }))
+      await inParallel('store', index => ({ key: `key ${index}`, value: `value ${index}` }))
       for (const round of [1, 2, 3]) {
         const ownerFor = (index: number) => (index + 7 * round) % students.length
-        await inParallel('get', index => ({ key: `key ${ownerFor(index)}` }))
+        await inParallel('lookUp', index => ({ key: `key ${ownerFor(index)}` }))
         const values = students.map(student => modelOf<DhtModel>(student).report.operation?.value)
         expect(values).toEqual(students.map((_, index) => `value ${ownerFor(index)}`))
       }

@@ -12,7 +12,7 @@ it.for([0, 1, 2])('quotes the value that a lookup found in %i hops', hops => {
   const { scene, story } = lookupAmong(5)
   const { caller, operation } = story.focus!
   const focus = { caller, operation: { ...operation, source: { ...operation.source!, hops } } }
-  expect(captionOf(storyOf(scene, focus), Infinity, scene)).toContain('found “exam” = “Friday”')
+  expect(captionOf(storyOf(scene, focus, 2), Infinity, scene)).toContain('found “exam” = “Friday”')
 })
 
 it('explains each hop by whom the asker knows', () => {
@@ -39,7 +39,7 @@ it('points to a peer that has to hop, after a lookup that did not', () => {
     replicas: [],
     operation: null,
   })
-  expect(captionOf(storyOf(tabs, { caller: contact, operation: direct }), Infinity, tabs)).toContain(
-    `already knew ${holder}. Try it from ${caller}, which knows neither holder`,
+  expect(captionOf(storyOf(tabs, { caller: contact, operation: direct }, 2), Infinity, tabs)).toContain(
+    `already knew ${holder}. A lookup from ${caller}, which knows no holder`,
   )
 })

@@ -41,5 +41,5 @@ export function lookupAmong(count: number, swarm = 0) {
     },
     { contacts: [], replicas: [], operation: null },
   )
-  return { scene, story: storyOf(scene, { caller, operation }) }
+  return { scene, story: storyOf(scene, { caller, operation }, 2) }
 }

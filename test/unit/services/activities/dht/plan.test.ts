@@ -23,6 +23,7 @@ it.for(swarms)('swarm $swarm, with $count peers', async ({ count, swarm }) => {
   const models = new Map<PeerId, DhtModel>(online.map(id => [id, new DhtModel(modelOptionsFor(join(network, id)))]))
   await vi.advanceTimersByTimeAsync(1000)
   const tables = () => ({
+    replicaCount: 2,
     online,
     local: online,
     reports: new Map([...models].map(([id, { report }]) => [id, report])),
@@ -51,7 +52,7 @@ it.for([0, 1, 2, 3, 4, 5, 6, 7])('among four tabs, each shows a referral if its 
   expect(partial.length).toBeGreaterThanOrEqual(2)
   for (const [id, model] of partial) {
     const reports = new Map([...models].map(([id, { report }]) => [id, report]))
-    const { key } = chooseKey({ online, local: [id], reports })
+    const { key } = chooseKey({ replicaCount: 2, online, local: [id], reports })
     expect(byDistance(online, key).slice(0, 2)).not.toContain(id)
     await settled(model.put(key, 'Friday'))
     await settled(model.get(key))

@@ -18,7 +18,7 @@ function textOf(subject: DhtOperation | string, position = Infinity, offline = '
     const name = names[sorted.indexOf(id)] ?? ''
     return { name, isOnline: name !== offline }
   })
-  const story = storyOf(scene, typeof subject === 'string' ? subject : { caller, operation: subject })
+  const story = storyOf(scene, typeof subject === 'string' ? subject : { caller, operation: subject }, 2)
   const [requests, placement, routing] = describeDht(snapshotOf(scene, story, position))
   return { requests, placement, routing }
 }

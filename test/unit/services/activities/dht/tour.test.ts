@@ -20,7 +20,10 @@ it('leads through a lookup, a lost replica and its return, and then starts over'
   await expectCaption(tour, /^\w+ knows only .*\. To look up/)
   await expectCaption(tour, /^\w+ did not know \w+, but \w+ did\./)
   await expectCaption(tour, /found .* = “Friday 10:00” on \w+ in 2 hops, because \w+ knew only/)
-  expect(events).toMatchObject([['lookup', { key: tour.session.snapshot?.picture.key, value: 'Friday 10:00' }]])
+  expect(events).toMatchObject([
+    ['store', {}],
+    ['lookup', { key: tour.session.snapshot?.picture.key, value: 'Friday 10:00' }],
+  ])
 
   await runExperiment(tour, /^Take .* offline$/)
   await expectCaption(tour, 'has lost its replica')
@@ -33,8 +36,8 @@ it('leads through a lookup, a lost replica and its return, and then starts over'
 
 it('tells a newcomer where a value is, and not about an earlier lookup', async () => {
   const first = openPage()
-  await settle(first.session.perform('put', { key: 'exam', value: 'Friday' }))
-  await settle(first.session.perform('get', { key: 'exam' }, 'Owl'))
+  await settle(first.session.perform('store', { key: 'exam', value: 'Friday' }))
+  await settle(first.session.perform('lookUp', { key: 'exam' }, 'Owl'))
   await expectCaption(first, 'The lookup found “exam”')
   const second = openPage()
   const { captions, events } = follow(second)
@@ -42,9 +45,9 @@ it('tells a newcomer where a value is, and not about an earlier lookup', async (
   await until(() => second.experiment?.isBusy === false)
   expect([captions.filter(caption => /looks up|found/.test(caption)), events]).toEqual([[], []])
 
-  await settle(first.session.perform('get', { key: 'missing' }, 'Yak'))
+  await settle(first.session.perform('lookUp', { key: 'missing' }, 'Yak'))
   await expectCaption(second, '“missing” was not found.')
-  expect(events).toEqual([['lookup', { caller: 'Yak', key: 'missing', value: null, hops: null }]])
+  expect(events).toEqual([['lookup', { caller: 'Yak', key: 'missing', value: null, hops: null, holder: null }]])
 })
 
 it('shows a referral without adding a peer, once every peer has a tab of its own', async () => {
@@ -62,7 +65,7 @@ it('shows a referral without adding a peer, once every peer has a tab of its own
   assert(tour)
   await runExperiment(tour, 'Store a value')
   await runExperiment(tour, 'Look it up')
-  await expectCaption(tour, /in 2 hops, because \w+ knew only|Try it from \w+, which|needed a referral/)
+  await expectCaption(tour, /in 2 hops, because \w+ knew only|A lookup from \w+, which|needed a referral/)
   expect(tour.swarm.view.members).toHaveLength(4)
 })
 
@@ -82,14 +85,14 @@ it('emits an event for each of several concurrent lookups', async () => {
   const tour = openPage()
   const { events } = follow(tour)
   const callers = ['Fox', 'Owl', 'Yak']
-  await settle(Promise.all(callers.map(caller => tour.session.perform('get', { key: 'exam' }, caller))))
+  await settle(Promise.all(callers.map(caller => tour.session.perform('lookUp', { key: 'exam' }, caller))))
   await until(() => tour.experiment?.isBusy === false && events.length > 0)
   expect(events.map(([, { caller }]) => caller).sort()).toEqual(callers)
 })
 
 it('begins a new visit by storing another value, although the peers still have the last one', async () => {
   const earlier = openPage()
-  await settle(earlier.session.perform('put', { key: 'exam', value: 'Monday' }))
+  await settle(earlier.session.perform('store', { key: 'exam', value: 'Monday' }))
   closePage(earlier)
   await vi.advanceTimersByTimeAsync(60_000)
 
@@ -97,6 +100,6 @@ it('begins a new visit by storing another value, although the peers still have t
   await expectCaption(tour, /^In a DHT, the peers whose IDs are closest/)
   await runExperiment(tour, /tore a value$/)
   await expectCaption(tour, /^“(?!exam”).*” is stored on/)
-  await settle(tour.session.perform('get', { key: 'exam' }))
+  await settle(tour.session.perform('lookUp', { key: 'exam' }))
   await expectCaption(tour, 'found “exam” = “Monday”')
 })

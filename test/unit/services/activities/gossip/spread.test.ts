@@ -15,7 +15,7 @@ function replayOf(scene: Scene<GossipReport>) {
   const spread = traceSpread(scene)
   return Array.from({ length: spread!.steps.length + 2 }, (_, position) => {
     const picture = pictureAt(scene, spread, position)
-    return { ...picture, caption: captionOf(picture, scene, { router: 'rumors', fanout: 2 }) }
+    return { ...picture, caption: captionOf(picture, scene, { router: 'rumors', repair: 'anti-entropy', fanout: 2 }) }
   })
 }
 
