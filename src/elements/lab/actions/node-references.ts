@@ -8,7 +8,7 @@ import { roleNameOf } from '../../../engine/trace/value-formatter.ts'
 import { splitCamelCase } from '../../../lab/display-names.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { englishLabTexts } from '../../../lab/texts.ts'
-import { SettingError } from '../../../services/activities/definition.ts'
+import { ActionError, SettingError } from '../../../services/activities/definition.ts'
 import { clusterMomentOf } from '../diagram/cluster-moment.ts'
 import { drawLiveMoment } from '../diagram/draw-moment.ts'
 import { MessageArrivalTimes } from '../network/state/message-arrival-times.ts'
@@ -48,7 +48,11 @@ export function findNode(session: LabSession, reference: string, choice: NodeCho
     isAmong(followerWords) && leaders.length > 0 ? members.filter(node => !outsiders.includes(node)) : [],
     name === '' ? [] : members.filter(node => isSameName(participantOf(session, node), name)),
   ].find(nodes => nodes.length > 0)
-  if (candidates === undefined) throw unknownNodeError(name, members, roles)
+  if (candidates === undefined && choice.includesCrashed) throw unknownNodeError(name, members, rolesOf(session, false))
+  if (candidates === undefined) {
+    const node = findNode(session, name, { includesCrashed: true })
+    throw new ActionError(msg('No node is “{name}” right now, because {node} has crashed.', { name, node }))
+  }
 
   // A deposed leader on the small side of a partition still wears its crown.
   const connected = largestConnectedGroup(members, history.networkConditionsAt(position))

@@ -85,6 +85,7 @@ describe('faults', () => {
     const session = await raftWithLeader()
     const node = findNode(session, 'leader')
     inject(session, 'crash', { peer: 'leader' })
+    expect(() => findNode(session, 'leader')).toThrow(`because ${node} has crashed`)
     session.play(2000)
     expect(findNode(session, 'leader')).not.toBe(node)
     expect(inject(session, 'crash', { peer: node })).toEqual([])
