@@ -158,7 +158,7 @@ function styleButtonsOf(id: string): void {
     }
     :where(${buttons}:hover) { border-color: currentColor; }
     :where(${buttons}[aria-busy='true']) { border: 1px dashed; cursor: progress; }
-    :where(${buttons})::before { content: '▶\\\\fe0e\\\\a0' / ''; font-size: 0.75em; }
+    :where(${buttons})::before { content: '▶\\fe0e\\a0' / ''; font-size: 0.75em; }
   `)
   document.adoptedStyleSheets.push(sheet)
 }
