@@ -86,15 +86,27 @@ workshop?.addEventListener('swarm-run', ({ detail }) => {
 
 const saved = openProgress(chapter)
 for (const exercise of exercises) setUpExercise(exercise, exercise.dataset.key!)
-for (const question of questions) {
-  const { moment } = question.dataset
-  if (moment !== undefined) question.addEventListener('swarm-answer', () => (location.hash = moment))
-}
+for (const question of questions) showMomentWhenAnswered(question)
 const namesByEarlierKey = questions.flatMap(question => {
   const { earlierKey } = question.dataset
   return earlierKey === undefined ? [] : [[earlierKey, question.getAttribute('name')!] as const]
 })
 if (isChapter(chapter)) void moveEarlierAnswers(saved, openChapterAnswers(chapter), new Map(namesByEarlierKey))
+
+/** Following the link would scroll the verdict out of view, so that is left to the reader. */
+function showMomentWhenAnswered(question: HTMLElement): void {
+  const [href, id, moment] = /^#([\w-]+)\?moment=([\w-]+)$/.exec(question.dataset.moment ?? '') ?? []
+  const lab = id === undefined ? null : document.getElementById(id)
+  if (lab === null) return
+  const link = Object.assign(document.createElement('a'), { href, textContent: main.dataset.seeInLab })
+  const line = Object.assign(document.createElement('p'), { className: 'see-in-lab' })
+  line.append(link)
+  question.querySelector('[slot=explanation]')?.append(line)
+  question.addEventListener('swarm-answer', async () => {
+    const { performCommand } = await import('../../src/elements/shared/commands.ts')
+    await performCommand(lab, 'seek', moment)
+  })
+}
 
 function setUpExercise(exercise: HTMLElement, key: string): void {
   const status = document.createElement('output')

@@ -29,6 +29,8 @@ export const reservedSpaceCss = `
 :where(swarm-question:not(:defined, :has(swarm-choice))) { padding-block-end: 121px }
 :where(swarm-choice:not(:defined)) { display: block; margin-block-start: 10px; padding: 10px 13px 10px 37px }
 swarm-question:not(:defined) > p { margin: 0 }
+swarm-question [slot=explanation] > :first-child { margin-block-start: 0 }
+swarm-question [slot=explanation] > :last-child { margin-block-end: 0 }
 swarm-question [slot=explanation] { display: var(--swarm-explanation-display, none); font-weight: 400 }
 :where(swarm-lab:not(:defined, [compact], ${framed})) { min-block-size: 704px }
 :where(:is(${framed}):not(:defined))::before {

@@ -1,6 +1,7 @@
 // Finds the mistakes that an author can make in the markup of a <swarm-question>.
 
 import type { Translator } from '../../locales/translator.ts'
+import type { LabStep, ViolatedProperty } from '../lab/events.ts'
 import { parseNumber } from './grading.ts'
 
 export interface QuestionMarkup {
@@ -20,6 +21,14 @@ export interface QuestionMarkup {
 export interface Widget {
   /** By name, without `swarm-`. Missing while the element loads, and if it is the author's own. */
   readonly events?: Readonly<Record<string, { readonly detail: object }>>
+}
+
+/** A lab's events that carry plain data. The types keep the fields up to date. */
+export const labEvents = {
+  step: {
+    detail: { id: true, type: true, title: true, caption: true, atMs: true } satisfies Record<keyof LabStep, true>,
+  },
+  property: { detail: { id: true, verdict: true, evidence: true } satisfies Record<keyof ViolatedProperty, true> },
 }
 
 /** The first mistake, or null. */
@@ -54,6 +63,8 @@ function findMistakeInPrediction(question: QuestionMarkup, t: Translator): strin
   if (widget === null) return t('No element on this page has the ID “{id}”.', { id: question.for })
   const { events } = widget
   if (events === undefined) return null
+  if (Object.keys(events).length === 0)
+    return t('“{id}” has no results to predict. Use an activity or a lab.', { id: question.for })
   const detail = Object.hasOwn(events, event) ? events[event]?.detail : undefined
   if (detail === undefined)
     return t('“{id}” has no event named “{event}”. Use {allowed}.', {

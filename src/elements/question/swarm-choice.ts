@@ -22,11 +22,11 @@ export interface ChoiceView {
 const stepOfKey: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }
 
 const choiceStyles = css`
+  :host { margin-block-start: calc(10 * var(--px)) !important; }
   label {
     display: flex;
     gap: var(--space-2);
     align-items: start;
-    margin-block-start: calc(10 * var(--px));
     padding: calc(9 * var(--px)) calc(12 * var(--px));
     border: 1px solid var(--field);
     border-radius: var(--radius-control);

@@ -4,13 +4,13 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { live } from 'lit/directives/live.js'
 import { isRecord } from '../../engine/core/schema.ts'
 import type { SavedValues } from '../../storage/saved-values.ts'
-import { loadElement } from '../element-loaders.ts'
+import { isElementName, loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
 import { ancestorsOf } from '../shared/surroundings.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { type Answer, reportProgress } from './events.ts'
-import { findMistake, findUnknownField, keyOfChoice, type Widget } from './find-mistake.ts'
+import { findMistake, findUnknownField, keyOfChoice, labEvents, type Widget } from './find-mistake.ts'
 import { choicesMatching, isOutcome, isWithin, type Outcome, parseNumber, parseTypedNumber } from './grading.ts'
 import { questionStyles } from './question-styles.ts'
 import type { SavedAnswer } from './saved-answers.ts'
@@ -20,6 +20,9 @@ type Stage =
   | { readonly type: 'open'; readonly hint?: string }
   | { readonly type: 'waiting'; readonly listening: AbortController }
   | { readonly type: 'checked'; readonly outcome?: Outcome }
+
+/** A formula renderer repeats its text in a hidden copy and in an annotation. */
+const notInPrompt = 'swarm-choice, [slot], script, style, [aria-hidden=true], annotation'
 
 /** The connected questions, from the first to connect, and the pages under which they save their answers. */
 const pagesOfQuestions = new Map<SwarmQuestion, string>()
@@ -80,7 +83,7 @@ export class SwarmQuestion extends LitElement {
   readonly #observer = new MutationObserver(() => this.requestUpdate())
   #connection = new AbortController()
   #saved: Promise<SavedValues<SavedAnswer> | null> = Promise.resolve(null)
-  /** Until then, the question follows the saved answer, and announces nothing. */
+  /** Until the reader touches it, the question follows the saved answer. */
   #isTouched = false
   #mistake: string | null = null
   #reportedMistake: string | null = null
@@ -110,7 +113,10 @@ export class SwarmQuestion extends LitElement {
     const page = pageOf(this)
     pagesOfQuestions.set(this, page)
     // The question also works if storage fails to load.
-    this.#saved = this.#followSavedAnswers(page, signal).catch(() => null)
+    this.#saved = import('./saved-answers.ts').then(({ openAnswers }) => openAnswers(page)).catch(() => null)
+    void this.#followSavedAnswers(signal)
+    // A restored verdict is not announced. The live region must be on before the reader's first check changes it.
+    this.addEventListener('focusin', () => this.requestUpdate(), { signal })
     document.addEventListener('DOMContentLoaded', () => this.requestUpdate(), { signal })
     void loadElement('swarm-choice').then(() => this.requestUpdate())
   }
@@ -124,14 +130,13 @@ export class SwarmQuestion extends LitElement {
     for (const other of pagesOfQuestions.keys()) other.requestUpdate()
   }
 
-  async #followSavedAnswers(page: string, signal: AbortSignal): Promise<SavedValues<SavedAnswer>> {
-    const saved = (await import('./saved-answers.ts')).openAnswers(page)
-    await Promise.all([saved.loaded, this.#localize.loaded, loadElement('swarm-choice')])
-    if (signal.aborted) return saved
+  async #followSavedAnswers(signal: AbortSignal): Promise<void> {
+    const saved = await this.#saved
+    await Promise.all([saved?.loaded, this.#localize.loaded, loadElement('swarm-choice')])
+    if (saved === null || signal.aborted) return
     this.#restore(saved)
     const unsubscribe = saved.subscribe(() => this.#restore(saved))
     signal.addEventListener('abort', unsubscribe)
-    return saved
   }
 
   #restore(table: SavedValues<SavedAnswer>): void {
@@ -175,7 +180,7 @@ export class SwarmQuestion extends LitElement {
   get #prompt(): string {
     const textOf = (node: Node): string => {
       if (node instanceof Text) return node.data
-      if (!(node instanceof Element) || node.matches('swarm-choice, [slot], [aria-hidden=true], annotation')) return ''
+      if (!(node instanceof Element) || node.matches(notInPrompt)) return ''
       return node.getAttribute('alt') ?? [...node.childNodes].map(textOf).join('') + (node.matches('p, br') ? ' ' : '')
     }
     return [...this.childNodes]
@@ -327,7 +332,7 @@ export class SwarmQuestion extends LitElement {
       event: this.#eventName,
       field: this.field,
       command: this.command,
-      widget: (this.#widget?.constructor as Widget | undefined) ?? null,
+      widget: this.#widget && widgetOf(this.#widget),
     }
     return findMistake(markup, this.#localize.t) ?? this.commandMistake
   }
@@ -395,7 +400,7 @@ export class SwarmQuestion extends LitElement {
         </div>
         <div class="row">
           ${this.#renderButton()}
-          <div role="status" aria-live=${this.#isTouched ? 'polite' : 'off'}>${this.#renderResult()}</div>
+          <div role="status" aria-live=${this.#isTouched || this.matches(':focus-within') ? 'polite' : 'off'}>${this.#renderResult()}</div>
         </div>
         ${
           this.printSolution && !isChecked
@@ -413,7 +418,10 @@ export class SwarmQuestion extends LitElement {
     const [control] = event.composedPath()
     const isOurs =
       control instanceof HTMLInputElement && (control.matches('.number') || event.target instanceof SwarmChoice)
-    if (event.key === 'Enter' && isOurs && !event.isComposing) this.#onSubmit(event)
+    if (event.key !== 'Enter' || !isOurs || event.isComposing) return
+    this.#onSubmit(event)
+    // The choices are about to be disabled, which would drop the focus.
+    if (this.stage.type === 'waiting' && this.#choices.length > 0) this.renderRoot.querySelector('button')?.focus()
   }
 
   /** A field of type `number` would reject a decimal comma or point, depending on the browser's language. */
@@ -487,6 +495,13 @@ const pageOf = (question: Element): string =>
   ancestorsOf(question)
     .map(ancestor => ancestor.getAttribute('data-swarm-page'))
     .find(Boolean) ?? location.pathname.replace(/(\/index)?\.html?$|\/$/, '')
+
+/** The events of the page's own elements are unknown, so any name may be right. */
+function widgetOf(element: Element): Widget {
+  if (element.localName === 'swarm-lab') return { events: labEvents }
+  if (!isElementName(element.localName) || !element.matches(':defined')) return {}
+  return { events: (element.constructor as Widget).events ?? {} }
+}
 
 function parseOutcome(json: string): Outcome | undefined {
   const value: unknown = JSON.parse(json)

@@ -129,6 +129,9 @@ test.describe('opened by a course platform', () => {
     await question.getByRole('button', { name: 'Check' }).click()
     await expect(question.locator('[slot=explanation]')).toBeVisible()
     await expect(page.locator('#trip .caption')).toContainText('are now chosen, which violates agreement.')
+    await expect(question.getByRole('status')).toBeInViewport()
+    await question.getByRole('link', { name: 'See it in the lab' }).click()
+    await expect(page.locator('#trip .caption')).toBeInViewport()
 
     await page.locator('#workshop').scrollIntoViewIfNeeded()
     await expect(page.locator('#workshop .player')).toBeVisible()
