@@ -215,9 +215,10 @@ function shortenImports(
       const direct = importWithoutFacade(target)
       const tag = /src\/elements\/activities\/.*(swarm-[\w-]+)\.ts/.exec(target.facadeModuleId ?? '')?.[1]
       if (direct === null && tag === undefined) return
-      // An activity in view would find its network code only after it has started. The import that uses a file reports its errors.
+      // An activity would find its network code only after it has started. One below the fold does not need it yet.
+      // The import that uses a file reports its errors.
       const files = JSON.stringify(activityFiles.map(file => `./${posix.basename(file)}`))
-      const isInView = `[...document.querySelectorAll("${tag}:not([challenge])")].some(one=>one.getClientRects()[0]?.top<innerHeight)`
+      const isInView = `!document.querySelector("${tag}")||[...document.querySelectorAll("${tag}")].some(one=>one.getClientRects()[0]?.top<innerHeight)`
       const preload = tag !== undefined ? `if(${isInView})for(const file of ${files})import(file).catch(()=>{});` : ''
       const call = `__import${functions.length}()`
       functions.push(`function ${call}{const result=${direct ?? code.slice(start, end)};${preload}return result}`)

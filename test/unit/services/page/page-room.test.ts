@@ -70,6 +70,15 @@ describe('a link with a key', () => {
     expect(addressOf(await visit())).toEqual(addressOf(own))
   })
 
+  it('leads only to the swarm that it names, which is still the visitor’s own after a redirect', async () => {
+    const own = await open(`${page}week1`, { purpose: 'swarm dht', site: 'before' })
+    const link = own.tabLink.replace('week1', 'week1/')
+    const second = await open(link, { purpose: 'swarm dht', site: 'after' })
+    expect([second.isOwn, second.key, second.name]).toEqual([true, own.key, own.name])
+    for (const purpose of ['swarm', 'swarm gossip'] as const)
+      expect((await open(link, { purpose })).name).not.toBe(own.name)
+  })
+
   it('cannot replace the key or the password that the page has set', async () => {
     const linkedKey = newRoomKey()
     const roomKey = newRoomKey()

@@ -164,3 +164,13 @@ it('stops a stand-in whose lock another tab has taken', async () => {
   await vi.advanceTimersByTimeAsync(5000)
   expect([room.signal.aborted, namesIn(swarm)]).toEqual([true, 'Elk Owl Yak'])
 })
+
+it('gives the peers the author’s names in every tab, whatever the user is called', async () => {
+  localStorage.setItem('tabswarm name', 'Zoe')
+  const starting = { count: 3, names: ['Ana', 'Elk', 'Cleo'] }
+  const first = await openTab({}, { starting })
+  const second = await openTab({}, { starting })
+  first.addPeer()
+  await expectSoon(() => second.view.members.map(({ name }) => name), ['Ana', 'Elk', 'Cleo', 'Fox'])
+  expect(namesIn(second)).toBe('Elk')
+})

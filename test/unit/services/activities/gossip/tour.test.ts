@@ -39,6 +39,16 @@ it('spreads exactly one rumor by itself with autoplay', async () => {
   expect(tour.session.actor.rumors.map(({ text }) => text)).toEqual(['The exam is on Friday'])
 })
 
+it('holds autoplay back until the activity is in view', async () => {
+  const tour = openPage({ autoplay: true })
+  tour.setWatched(false)
+  await until(() => tour.session.isReady)
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(tour.session.actor.rumors).toEqual([])
+  tour.setWatched(true)
+  await until(() => tour.session.actor.rumors.length === 1)
+})
+
 it('tells a newcomer how it caught up, and not how the rumor started', async () => {
   const first = openPage({ autoplay: true, fanout: 3 })
   await runExperiment(first, 'Take Fox offline')
