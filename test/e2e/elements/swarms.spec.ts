@@ -142,5 +142,5 @@ for (const [attributes, count] of [
       const tab = await openTabOf(page.locator('swarm-gossip'))
       await expect(tab.locator('[part=status]')).toHaveText(new RegExp(`^\\s*${count} peers`))
       await expect(peersIn(tab.locator('swarm-gossip'))).toHaveCount(1)
-      expect(new URL(tab.url()).pathname).toBe(`/course/${target}`)
+      expect(tab.url()).toContain(`/course/${target}#`)
     })

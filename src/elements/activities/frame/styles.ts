@@ -19,6 +19,7 @@ export const controlStyles = css`
   .result.bad { background: var(--bad-ground); }
   .result.neutral { background: var(--ground); }
   .problem { padding-inline-start: var(--space-2); border-inline-start: 4px solid var(--vermillion); }
+  :host > .problem { margin-block-end: var(--space-2); }
   .dot { flex: none; display: inline-block; inline-size: 0.7em; block-size: 0.7em; border-radius: 50%; background: var(--hue, var(--field)); }
   .hue-none { --hue: var(--field); --on-hue: var(--ground); }
   a { color: var(--accent); }
