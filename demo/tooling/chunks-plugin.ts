@@ -96,6 +96,8 @@ function layerTests(graph: Graph): Readonly<Record<Layer, readonly ModuleTest[]>
     autoloader: [anywhere(/src\/elements\/autoloader\.ts/)],
     core: [
       anywhere(/src\/engine\/core\/|src\/services\/page\/(page-link|web-storage|person)\.ts/),
+      // An element needs only its error class, and must not load the crypto layer for that before it starts.
+      anywhere(/src\/storage\/storage\.ts/),
       // Subrooms share it with the simulator.
       anywhere(/src\/engine\/faults\/network-conditions\.ts/),
       // The few small parts of the network layer that elements need for their first paint.
