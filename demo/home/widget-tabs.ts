@@ -3,7 +3,7 @@
 // shows a select instead of the tabs.
 
 import { html, nothing, render } from 'lit'
-import { acquireSwarm, siteSwarm } from '../../src/elements/activities/frame/swarm-request.ts'
+import { acquireSwarm, siteSwarm } from '../../src/elements/activities/frame/requested-swarm.ts'
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { msg } from '../../src/engine/core/text.ts'
 import { loadTranslator } from '../../src/locales/load-translator.ts'

@@ -16,7 +16,7 @@ const sandboxPolicy =
 
 /** These elements need other peers, which the sandbox cannot reach. Leaving them out saves a megabyte. */
 const networkElements =
-  /src\/elements\/(activities|calculators\/mining|classroom|documents|lab\/live-cluster|room)\/(.*\/)?swarm-.*\.ts$/
+  /src\/elements\/((activities|calculators\/mining|classroom|documents|lab\/live-cluster|room)\/(.*\/)?swarm-.*|inspector\/named-swarm)\.ts$/
 
 export const playgroundPlugin: Plugin = {
   name: 'playground',

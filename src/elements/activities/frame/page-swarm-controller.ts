@@ -21,7 +21,7 @@ import {
   settingOf,
   sharedRequest,
   siteSwarm,
-} from './swarm-request.ts'
+} from './requested-swarm.ts'
 
 type Host = LitElement & {
   /** An inspector's is a room object, which does not count. */

@@ -19,7 +19,7 @@ import { baseStyles } from '../../shared/base-styles.ts'
 import { LocalizeController } from '../../shared/localize-controller.ts'
 import { textAttribute } from '../../shared/text-attribute.ts'
 import { PageSwarmController } from './page-swarm-controller.ts'
-import type { SwarmRequest } from './swarm-request.ts'
+import type { SwarmRequest } from './requested-swarm.ts'
 
 /** The windows of tabs that closed longer ago would crowd out the others. */
 const closedWindowsMax = 3

@@ -8,7 +8,7 @@ import type { PageSwarm } from '../../../services/page/swarm.ts'
 import { isSingleFile } from '../../shared/site-url.ts'
 import { connectedCountOf, limitationsText, statusText } from './connections.ts'
 import type { Content } from './content.ts'
-import type { SwarmRequest } from './swarm-request.ts'
+import type { SwarmRequest } from './requested-swarm.ts'
 
 export interface Panel {
   readonly title: string

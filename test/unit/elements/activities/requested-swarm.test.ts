@@ -1,7 +1,7 @@
 // The `peers` attribute.
 
 import { expect, it } from 'vitest'
-import { parsePeers, problemWithPeers, siteSwarm } from '../../../../src/elements/activities/frame/swarm-request.ts'
+import { parsePeers, problemWithPeers, siteSwarm } from '../../../../src/elements/activities/frame/requested-swarm.ts'
 import { english } from '../../../../src/locales/translator.ts'
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, index) => `n${index}`)
