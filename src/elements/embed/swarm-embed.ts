@@ -240,7 +240,7 @@ export class SwarmEmbed extends LitElement {
       ${moments.length > 0 ? this.#renderSelect('moment', t('Open at'), this.#moment?.id ?? '', positions) : nothing}
     </div>
     <div class="row">
-      ${isFigure ? this.#renderCheckbox('isCompact', t('Compact, without the controls')) : nothing}
+      ${isFigure ? this.#renderCheckbox('isCompact', t('Compact')) : nothing}
       ${this.#renderCheckbox('hidesEmbed', t('Hide the Embed button'))}
       ${
         isFigure
