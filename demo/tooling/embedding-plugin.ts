@@ -10,6 +10,7 @@ import { reachableFrom, withImports } from './chunks-plugin.ts'
 
 const root = normalizePath(join(import.meta.dirname, '../..'))
 const elementLoaders = `${root}/src/elements/element-loaders.ts`
+const reservedSpace = `${root}/src/elements/reserved-space.ts`
 const framePage = 'demo/embed.html'
 /** The names under which other sites load the elements. */
 const publicScripts = ['elements.js', 'tabswarm.js', 'yjs.js']
@@ -35,7 +36,8 @@ export function loadGraphOf(graph: Graph, isLeftOut: (id: string) => boolean): L
   const known = new Map<string, readonly string[]>()
   const dependenciesOf = (id: string): readonly string[] => {
     const { importedIds, dynamicallyImportedIds, code } = graph.getModuleInfo(id)!
-    if (id === elementLoaders) return importedIds
+    // These two name every element, but the page's markup decides which of them load.
+    if (id === elementLoaders || id === reservedSpace) return importedIds
     const tags =
       id.includes('/src/elements/') && !id.includes('/embed/') ? code?.matchAll(/["'](swarm-[\w-]+)["']/g) : []
     const loaded = [...(tags ?? [])].flatMap(([, tag]) => elements.get(tag!) ?? [])

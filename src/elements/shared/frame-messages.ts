@@ -10,7 +10,7 @@ export interface FrameCommand {
   readonly data?: object
 }
 
-export type MessageToFrame =
+type MessageToFrame =
   | { readonly type: 'tabswarm-ping' }
   | ({ readonly type: 'tabswarm-command'; readonly id?: unknown } & FrameCommand)
 

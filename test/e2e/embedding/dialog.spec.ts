@@ -149,6 +149,7 @@ test('downloads hold only what they need, and their sizes are printed', async ({
   const total = files.reduce((sum, path) => sum + megabytesOf(path), 0)
   console.log('MB:', { ...sizes, 'tabswarm.zip': megabytesOf('tabswarm.zip'), [`its ${files.length} files`]: total })
   expect(Math.max(...Object.values(sizes))).toBeLessThan(2)
+  expect(sizes['mining.html'], 'a calculator’s file has no activities').toBeLessThan(0.6)
   expect(
     files
       .filter(path => !path.includes('/assets/'))
