@@ -21,6 +21,7 @@ import {
   settingOf,
   sharedRequest,
   siteSwarm,
+  swarmCode,
 } from './requested-swarm.ts'
 
 type Host = LitElement & {
@@ -51,6 +52,7 @@ const connected = new Set<PageSwarmController>()
 let scrolledTo = ''
 
 export class PageSwarmController implements ReactiveController {
+  static #nearby: IntersectionObserver | undefined
   swarm: PageSwarm | null = null
   request = siteSwarm
   /** What is wrong with the `peers` attribute. */
@@ -58,10 +60,6 @@ export class PageSwarmController implements ReactiveController {
   readonly #host: Host
   readonly #language: LocalizeController
   readonly #options: PageSwarmOptions
-  readonly #nearby = new IntersectionObserver(entries => entries.some(one => one.isIntersecting) && this.wake(), {
-    rootMargin: nearMargin,
-    scrollMargin: nearMargin,
-  })
   #error: unknown = null
   #isAwake = false
   /** What `request` was derived from. Null if it has to be derived again. */
@@ -80,13 +78,19 @@ export class PageSwarmController implements ReactiveController {
     host.addController(this)
   }
 
+  /** Elements start in the page's order, because the first of two copies of an activity gets to run it. */
+  static #wakeNearby(entries: readonly IntersectionObserverEntry[]): void {
+    const near = entries.filter(({ isIntersecting }) => isIntersecting).map(({ target }) => target)
+    for (const controller of connected) if (near.includes(controller.#host)) controller.wake()
+  }
+
   get error(): unknown {
     return this.#error ?? this.swarm?.error ?? null
   }
 
   /** Starts the swarm wherever the element is. */
   wake(): void {
-    this.#nearby.disconnect()
+    PageSwarmController.#nearby?.unobserve(this.#host)
     if (this.#isAwake) return
     this.#isAwake = true
     this.#host.requestUpdate()
@@ -115,7 +119,11 @@ export class PageSwarmController implements ReactiveController {
     connected.add(this)
     this.#inDocument = new AbortController()
     onPageLinkChange(() => this.request.scope === 'figure' || this.#reopen(), this.#inDocument.signal)
-    if (!this.#isAwake) this.#nearby.observe(this.#host)
+    PageSwarmController.#nearby ??= new IntersectionObserver(PageSwarmController.#wakeNearby, {
+      rootMargin: nearMargin,
+      scrollMargin: nearMargin,
+    })
+    if (!this.#isAwake) PageSwarmController.#nearby.observe(this.#host)
     this.#host.requestUpdate()
   }
 
@@ -135,7 +143,7 @@ export class PageSwarmController implements ReactiveController {
   hostDisconnected(): void {
     connected.delete(this)
     this.#inDocument.abort()
-    this.#nearby.disconnect()
+    PageSwarmController.#nearby?.unobserve(this.#host)
     this.#reopen()
   }
 
@@ -214,10 +222,7 @@ export class PageSwarmController implements ReactiveController {
   async #acquire(wanted: RoomWithServices | SwarmRequest, signal: AbortSignal): Promise<void> {
     try {
       void import('../../../services/join-room.ts').catch(() => {}) // This only starts the download. Joining reports errors.
-      const [{ acquireSwarmOfRoom }] = await Promise.all([
-        import('../../../services/page/swarm.ts'),
-        this.#language.loaded,
-      ])
+      const [{ acquireSwarmOfRoom }] = await Promise.all([swarmCode.load(), this.#language.loaded])
       if (signal.aborted) return
       const { t } = this.#language
       const { value: swarm, release } = await ('scope' in wanted

@@ -12,6 +12,7 @@ import { localPeersMax, type StartingPeers } from '../../../services/page/swarm-
 import { load, save } from '../../../services/page/web-storage.ts'
 import { openPageRoom } from '../../room/room-from-attributes.ts'
 import { animalsIn } from '../../shared/animal-names.ts'
+import { Lazy } from '../../shared/lazy-loading.ts'
 
 /** Elements with equal requests share a swarm. */
 export interface SwarmRequest {
@@ -31,6 +32,9 @@ export interface SwarmRequest {
 }
 
 export const siteSwarm: SwarmRequest = { scope: 'site', name: '', setup: '', peers: '', relays: '', meet: '' }
+
+/** Elements that share one promise continue in the order in which they asked. */
+export const swarmCode = new Lazy(() => import('../../../services/page/swarm.ts'))
 
 const activitySelector =
   'swarm-gossip, swarm-dht, swarm-document, swarm-proof-of-work, swarm-proof-of-stake, swarm-vote'
@@ -113,7 +117,7 @@ export function discardSwarm(request: SwarmRequest): void {
 }
 
 export async function acquireSwarm(request: SwarmRequest, t: Translator): Promise<CountedReference<PageSwarm>> {
-  const { acquirePageSwarm } = await import('../../../services/page/swarm.ts')
+  const { acquirePageSwarm } = await swarmCode.load()
   const { scope, name, relays, meet } = request
   const purpose = purposeOf(request)
   const link = scope === 'site' || scope === 'page' ? pageLinkFor(purpose) : null
