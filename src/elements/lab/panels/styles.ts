@@ -107,8 +107,11 @@ export const panelsStyles = css`
   /* These views draw only when they are visible, so their space is reserved. */
   :is(swarm-network, swarm-charts, swarm-operations, swarm-timeline) { display: block; min-block-size: 16rem; }
   /* The stepper takes the width of the buttons above it, so that a growing count does not move the track. */
-  :host(:not(:fullscreen)) .lab:has(.opened) .place { display: flex; align-items: center; gap: 2px; inline-size: 0; min-inline-size: 100%; margin-block-start: var(--space-1); }
-  :host(:not(:fullscreen)) .lab:has(.opened) .controls:not(:has(.back)) { inline-size: 15rem; }
+  .lab:has(.opened) .place { display: flex; align-items: center; gap: 2px; inline-size: 0; min-inline-size: 100%; margin-block-start: var(--space-1); }
+  .lab:has(.opened) .controls:not(:has(.back)) { inline-size: 15rem; }
+  /* These are separate rules, because Firefox does not reevaluate a :has() that follows :host() when a panel opens. */
+  :host(:fullscreen) .lab .place { display: none; }
+  :host(:fullscreen) .lab .controls:not(:has(.back)) { inline-size: auto; }
   .place button { flex: none; inline-size: 1.625rem; padding: 0; border-color: var(--field); border-radius: var(--radius-control); font-weight: 600; line-height: 1; }
   .place span { flex: 1; overflow: hidden; color: var(--quiet); font-size: var(--small); text-align: center; text-overflow: ellipsis; white-space: nowrap; }
   /* On a phone, the actions would come between the player and the panel that follows it. */
