@@ -33,6 +33,7 @@ const isGlobalAttribute = (name: string): boolean =>
 
 const connectedGuests = new Set<LitElement>()
 const isGuest = (target: EventTarget | null): boolean => connectedGuests.has(target as LitElement)
+const isInsideGuest = (element: Element): boolean => ancestorsOf(element).slice(1).some(isGuest)
 
 export function asGuest(element: CustomElementConstructor): CustomElementConstructor {
   return class extends (element as typeof LitElement) {
@@ -50,7 +51,7 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
       super.connectedCallback()
       connectedGuests.add(this)
       // Only the outermost element deals with the page. The others inherit its theme, and their keys bubble up to it.
-      if (ancestorsOf(this).slice(1).some(isGuest)) return
+      if (isInsideGuest(this)) return
       this.#connection = new AbortController()
       const { signal } = this.#connection
       for (const type of ['keydown', 'keypress', 'keyup'] as const) {
@@ -121,6 +122,8 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
  * shortcuts. Controls that the page has slotted into the element are the page's business.
  */
 function keepOwnKey(event: KeyboardEvent): void {
+  // An element can be defined before the one around it, such as a choice before its question, which still needs its keys.
+  if (isInsideGuest(event.currentTarget as Element)) return
   if (event.defaultPrevented || (isGuest(event.target) && isUsedByControl(event))) event.stopPropagation()
 }
 
