@@ -55,7 +55,8 @@ export async function bundleLibrary(folder: string): Promise<void> {
       licenses.collect,
       licenses.emit,
     ],
-    transform: { define: { 'process.env.NODE_ENV': '"production"' } },
+    // The library comes without pages. Saying so removes a computed `new URL()`, which webpack and Rspack warn about.
+    transform: { define: { 'process.env.NODE_ENV': '"production"', TABSWARM_SITE_ROOT: 'undefined' } },
   })
   await bundle.write({
     dir: folder,
