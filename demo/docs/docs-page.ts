@@ -2,6 +2,7 @@
 
 import { applyPageLanguage, language, loadPageTranslator } from '../shared/page-language.ts'
 
+const placeholderSite = 'https://example.org/tabswarm/'
 const copiedNoticeMs = 2_000
 /** A section is current once its heading has passed this fraction of the viewport's height. */
 const readingLine = 0.25
@@ -28,6 +29,10 @@ function markCurrentSection(): void {
 markCurrentSection()
 addEventListener('scroll', markCurrentSection, { passive: true })
 for (const link of outlineLinks) link.addEventListener('click', () => outline!.togglePopover(false))
+
+// The site can be served from anywhere, so only the browser knows its address.
+for (const string of document.querySelectorAll('[data-this-site] .hljs-string'))
+  string.textContent = string.textContent.replace(placeholderSite, () => new URL('../../../', location.href).href)
 
 void loadPageTranslator().then(t => {
   for (const code of document.querySelectorAll('.code-block > pre')) {

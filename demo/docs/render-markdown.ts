@@ -61,7 +61,8 @@ export function renderMarkdown(source: string): Article & { readonly hasLiveExam
     if (token.type === 'inline') markRelativeLinks(token)
     if (token.type !== 'fence') continue
     const { language, flags, code } = codeBlockAt(tokens, index)
-    const html = highlight(code, language)
+    const highlighted = highlight(code, language)
+    const html = flags.includes('this-site') ? `<div data-this-site>${highlighted}</div>\n` : highlighted
     replaceWithHtml(token, flags.includes('live') ? renderLiveExample(code, html) : html)
   }
   return {
