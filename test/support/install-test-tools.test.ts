@@ -13,12 +13,14 @@ const programsByPackage: Record<string, string> = {
   'openssh-client': 'ssh ssh-keygen',
   'openssh-server': 'sshd',
   openssl: 'openssl',
+  jekyll: 'jekyll',
+  'jekyll-theme-minima': '',
   'firefox-esr': 'firefox-esr',
   'webkit2gtk-driver': 'WebKitWebDriver',
   xvfb: 'Xvfb',
 }
 
-const programsOf = (name: string): string[] => programsByPackage[name]?.split(' ') ?? []
+const programsOf = (name: string): string[] => programsByPackage[name]?.match(/\S+/g) ?? []
 const everything = ['apt-get', ...Object.keys(programsByPackage).flatMap(programsOf)]
 
 function install({ present = ['apt-get'], isRoot = true, failing = /^$/ }) {

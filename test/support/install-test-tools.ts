@@ -1,5 +1,5 @@
-// Installs the system packages that the compatibility, NAT, campus and nginx tests need. A test whose tool is still missing
-// afterwards reports itself as skipped, so a failure here is never fatal.
+// Installs the system packages that the compatibility, NAT, campus, nginx and Jekyll tests need. A test whose tool is still
+// missing afterwards reports itself as skipped, so a failure here is never fatal.
 
 import { type BrowserSearchHost, findProgram, thisHost } from './find-chromium.ts'
 import { aptGet, type BrowserInstallHost, type InstallCommand, thisChangeableMachine } from './install-chromium.ts'
@@ -39,6 +39,7 @@ const testTools: readonly Tool[] = [
   { programs: ['ssh', 'ssh-keygen'], packages: ['openssh-client'] },
   { programs: ['sshd'], packages: ['openssh-server'], service: 'ssh' },
   { programs: ['openssl'], packages: ['openssl'] },
+  { programs: ['jekyll'], packages: ['jekyll', 'jekyll-theme-minima'] },
   firefox,
   { programs: ['WebKitWebDriver', 'Xvfb'], packages: ['webkit2gtk-driver', 'xvfb'] },
 ]

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
-import { createServer } from 'node:http'
+import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import type { Browser } from '@playwright/test'
@@ -80,11 +80,22 @@ export interface Published {
   close(): Promise<void>
 }
 
+export const publish = (folder: string, headers: Readonly<Record<string, string>> = {}): Promise<Published> =>
+  listen(sirv(folder, { dev: true, setHeaders: response => response.setHeaders(new Map(Object.entries(headers))) }))
+
+/** Redirects `/page` to `/page/` if that is a folder. */
+export function publishLikeGitHubPages(folder: string): Promise<Published> {
+  const serveFile = sirv(folder, { dev: true })
+  return listen((request, response) => {
+    const { pathname, search } = new URL(request.url!, 'http://localhost')
+    if (pathname.endsWith('/') || !existsSync(join(folder, pathname, 'index.html'))) serveFile(request, response)
+    else response.writeHead(301, { location: `${pathname}/${search}` }).end()
+  })
+}
+
 /** The host is `localhost`, which browsers treat as a different site from the Tabswarm site on 127.0.0.1. */
-export async function publish(folder: string, headers: Readonly<Record<string, string>> = {}): Promise<Published> {
-  const server = createServer(
-    sirv(folder, { dev: true, setHeaders: response => response.setHeaders(new Map(Object.entries(headers))) }),
-  )
+async function listen(listener: RequestListener): Promise<Published> {
+  const server = createServer(listener)
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   return {
     url: `http://localhost:${(server.address() as AddressInfo).port}/`,

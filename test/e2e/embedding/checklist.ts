@@ -7,15 +7,23 @@ import { type BrowserContext, test as base, expect, type Locator, type Page } fr
 import { PNG } from 'pngjs'
 import { findFirefox, launchFirefox } from '../../support/find-firefox.ts'
 import { fullUnless } from '../../support/tiers.ts'
+import { openSection } from '../elements/lab-sections.ts'
 import { openWindow } from '../open-window.ts'
 import { type Published, type Takeaways, visitAsAuthor } from './author.ts'
 import type { WidgetName } from './embed-dialog.ts'
 
+/** `explanation` is from the guide's section on buttons and questions, and `long` has gossip far below the fold. */
+export type PageName = WidgetName | 'explanation' | 'long'
+
 export interface Host {
   /** Builds the host's pages in an empty folder, and serves them. */
   publish(takeaways: Takeaways, folder: string): Promise<Published>
-  /** Relative to the published URL. Defaults to `WIDGET.html`. */
-  pathOf?(widget: WidgetName): string
+  /** Relative to the published URL. Defaults to `NAME.html`. */
+  pathOf?(name: PageName): string
+  /** The host also publishes the pages named `explanation` and `long`. */
+  readonly hasArticles?: true
+  /** A page without elements, and how a reader gets from it to another page without typing an address. */
+  readonly start?: { readonly path: string; goTo(page: Page, name: PageName): Promise<unknown> }
   /** Switches the page to its dark or light theme. Omit it if the page is the widget itself. */
   setTheme?(page: Page, theme: 'light' | 'dark'): Promise<unknown>
   /** Goes to a page without elements, in the host's own way. Defaults to loading a blank page. */
@@ -67,6 +75,39 @@ const mainActions: Readonly<Record<string, (card: Locator, page: Page) => Promis
   },
 }
 
+/** These follow the markup in the guide's section on buttons and questions. */
+const explanationChecks: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  async 'an activity takes its settings and its caption from the page'(page) {
+    const table = page.locator('swarm-dht')
+    await table.scrollIntoViewIfNeeded()
+    await expect(table.locator('.member')).toHaveCount(6, { timeout: 30_000 })
+    await expect(table.locator('[part=card]')).toBeHidden()
+    const caption = table.getByText('Each hop gets closer to the key.')
+    await expect(caption).toBeVisible()
+    expect(await caption.evaluate(({ assignedSlot }) => assignedSlot?.name)).toBe('caption')
+    await expect(page.locator('.author-error')).toHaveCount(0)
+  },
+  async 'a button in the text performs its command'(page) {
+    const values = await page.evaluateHandle(() => {
+      const values: unknown[] = []
+      document.addEventListener('swarm-lookup', event => values.push((event as CustomEvent).detail.value))
+      return values
+    })
+    await page.getByRole('button', { name: 'look up the exam' }).click()
+    await expect.poll(() => values.jsonValue(), { timeout: 30_000 }).toEqual(['June 12'])
+  },
+  async 'a question is answered with the keyboard'(page) {
+    const question = page.locator('swarm-question')
+    await question.getByRole('radio', { name: 'One' }).click()
+    await page.keyboard.press('ArrowDown')
+    await expect(question.getByRole('radio', { name: 'Two' })).toBeChecked()
+    await expect(question.getByText('until both replicas are gone')).toBeHidden()
+    await page.keyboard.press('Enter')
+    await expect(question.getByRole('status')).toContainText('Correct.')
+    await expect(question.getByText('until both replicas are gone')).toBeVisible()
+  },
+}
+
 async function typeInto(field: Locator, page: Page): Promise<void> {
   await field.click()
   await page.keyboard.press('ControlOrMeta+a')
@@ -103,7 +144,7 @@ export function runChecklist(host: Host): void {
     await rm(folder, { recursive: true, force: true })
   })
 
-  const urlOf = (widget: WidgetName) => published.url + (host.pathOf?.(widget) ?? `${widget}.html`)
+  const urlOf = (name: PageName) => published.url + (host.pathOf?.(name) ?? `${name}.html`)
   const elementIn = (page: Page, widget: WidgetName) =>
     (host.isFramed ? page.frameLocator('iframe') : page).locator(`swarm-${widget === 'raft' ? 'lab' : widget}`)
   const expectPeers = (element: Locator, count: number) =>
@@ -112,6 +153,15 @@ export function runChecklist(host: Host): void {
   async function open(tabs: BrowserContext, widget: WidgetName, page?: Page) {
     page ??= host.browser ? await tabs.newPage() : await openWindow(tabs)
     await page.goto(urlOf(widget))
+    return { page, element: elementIn(page, widget) }
+  }
+
+  /** A host's router may show another address for a page than its server redirects to. */
+  async function navigateTo(tabs: BrowserContext, widget: WidgetName) {
+    if (host.start === undefined) return await open(tabs, widget)
+    const page = await openWindow(tabs)
+    await page.goto(published.url + host.start.path)
+    await host.start.goTo(page, widget)
     return { page, element: elementIn(page, widget) }
   }
 
@@ -162,6 +212,51 @@ export function runChecklist(host: Host): void {
     await expect(node).toHaveAccessibleName(/down|crashed/)
   })
 
+  test('a lab’s Code panel shows its source', fullUnless(false), async ({ tabs }) => {
+    const { element } = await open(tabs, 'raft')
+    if (host.isDeck) await element.getByRole('button', { name: 'All controls' }).click()
+    await openSection(element, 'Code')
+    await element.getByRole('button', { name: 'Step forward' }).click()
+    await expect(element.locator('swarm-code figcaption').first()).toContainText(/raft\/.*\.ts/)
+  })
+
+  if (host.hasArticles) {
+    test('an activity far below the fold starts when the reader gets there', fullUnless(false), async ({ tabs }) => {
+      const page = await openWindow(tabs)
+      const scripts: Promise<string>[] = []
+      page.on('response', response => response.request().resourceType() === 'script' && scripts.push(response.text()))
+      const hasLoadedNetwork = async () => (await Promise.all(scripts)).some(script => script.includes('/libp2p/'))
+      await page.goto(urlOf('long'), { waitUntil: 'networkidle' })
+      const element = page.locator('swarm-gossip:defined')
+      await element.waitFor()
+      await expect(element).not.toBeInViewport()
+      expect(await hasLoadedNetwork()).toBe(false)
+      await element.scrollIntoViewIfNeeded()
+      await expectPeers(element, 4)
+      expect(await hasLoadedNetwork()).toBe(true)
+    })
+
+    async function openExplanation(tabs: BrowserContext): Promise<Page> {
+      const page = await openWindow(tabs)
+      await page.goto(urlOf('explanation'))
+      return page
+    }
+
+    for (const [title, check] of Object.entries(explanationChecks))
+      test(title, fullUnless(false), async ({ tabs }) => await check(await openExplanation(tabs)))
+
+    // The elements are defined by then, so React sets their properties instead of their attributes.
+    if (host.start !== undefined)
+      test('an explanation also works when the reader comes back to it', fullUnless(false), async ({ tabs }) => {
+        const page = await openExplanation(tabs)
+        await page.locator('swarm-dht:defined, swarm-choice:defined').nth(2).waitFor()
+        await host.leave?.(page)
+        await expect(page.locator('swarm-dht')).toHaveCount(0)
+        await host.start?.goTo(page, 'explanation')
+        for (const check of Object.values(explanationChecks)) await check(page)
+      })
+  }
+
   test('mining runs in a worker', async ({ tabs }) => {
     const { element } = await open(tabs, 'mining')
     // Without one, the page would mine on its own thread and look the same.
@@ -199,7 +294,7 @@ export function runChecklist(host: Host): void {
 
   const tabTitle = 'a second tab takes a stand-in, which is gone once it navigates away'
   test(host.secondTab === 'none' ? 'says that other tabs cannot join' : tabTitle, async ({ tabs }) => {
-    const { element } = await open(tabs, 'gossip')
+    const { element } = await navigateTo(tabs, 'gossip')
     await expectPeers(element, 4)
     await element.getByRole('button', { name: 'Invite', exact: true }).click()
     const button = element.getByRole('button', { name: 'Open a tab' })

@@ -1,47 +1,31 @@
-// Builds the guide's recipes with MkDocs Material, Quarto and VitePress. The tools are installed on first use, the first two
-// with micromamba. Without it, their tests are skipped.
+// Builds the guide's recipes with MkDocs Material, Quarto, VitePress and Jekyll. The first three are installed on first use, the
+// first two with micromamba. A tool's tests are skipped if it cannot be installed.
 
 // @module-tag full
 
-import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { cp, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { type Page, test } from '@playwright/test'
 import { findTool } from '../../support/install-test-tools.ts'
-import { embeddingSnippet } from '../package/snippets.ts'
-import { publish, type Takeaways, writeFiles } from './author.ts'
+import { publish, publishLikeGitHubPages, type Takeaways, writeFiles } from './author.ts'
 import { runChecklist } from './checklist.ts'
-import { type WidgetName, widgetNames } from './embed-dialog.ts'
-
-const toolsFolder = join(import.meta.dirname, '../../../node_modules/.cache/publishing-tools')
-const micromamba = findTool('micromamba')
-
-const run = (cwd: string, program: string, ...args: string[]) =>
-  promisify(execFile)(program, args, { cwd, maxBuffer: 2 ** 26 })
-const recipe = (heading: string) => embeddingSnippet(heading, 'publishing-tools')
+import { widgetNames } from './embed-dialog.ts'
+import {
+  copyElements,
+  installCondaTool,
+  installNpmTool,
+  markdownPages,
+  micromamba,
+  pagesOf,
+  recipe,
+  run,
+  siteWithSyllabus,
+  syllabus,
+} from './publishing-tools.ts'
 
 async function runCondaTool(packageSpec: string, cwd: string, program: string, ...args: string[]): Promise<void> {
-  const prefix = join(toolsFolder, program)
-  if (!existsSync(join(prefix, 'bin', program)))
-    await run(cwd, micromamba!, 'create', '--yes', '--prefix', prefix, '--channel', 'conda-forge', packageSpec)
-  await run(cwd, micromamba!, 'run', '--prefix', prefix, program, ...args)
+  await run(cwd, micromamba!, 'run', '--prefix', await installCondaTool(program, packageSpec), program, ...args)
 }
-
-const pagesOf = (extension: string, content: (widget: WidgetName) => string) =>
-  Object.fromEntries(widgetNames.map(name => [`${name}.${extension}`, content(name)]))
-const markdownPages = (takeaways: Takeaways) => ({
-  'index.md': '# Syllabus',
-  ...pagesOf(
-    'md',
-    name => `# Week 3\n\nRead this first.\n\n${takeaways.tag(name)}\n\n[Back to the syllabus](index.md)`,
-  ),
-})
-const copyElements = ({ folder }: Takeaways, to: string) =>
-  cp(join(folder, 'tabswarm'), join(to, 'tabswarm'), { recursive: true })
-/** Both tools swap the page's content without loading a new document. */
-const followLinkToSyllabus = (page: Page) => page.getByRole('link', { name: 'Back to the syllabus' }).click()
 
 test.describe('MkDocs Material', () => {
   test.skip(micromamba === null, 'needs micromamba')
@@ -66,8 +50,7 @@ ${recipe('MkDocs Material')}`
       return published
     },
     setTheme: (page, theme) => page.getByTitle(`Switch to ${theme}`).click(),
-    leave: followLinkToSyllabus,
-    secondTab: 'button',
+    ...siteWithSyllabus,
   })
 })
 
@@ -92,10 +75,11 @@ test.describe('Quarto', () => {
         publishProject(
           takeaways,
           folder,
-          pagesOf('qmd', name => `# Week 3\n\n${rawBlock(takeaways.tag(name))}`),
+          pagesOf(takeaways, 'qmd', markup => `# Week 3\n\n${rawBlock(markup)}`),
           lightAndDark,
         ),
       setTheme,
+      hasArticles: true,
       secondTab: 'button',
     }))
 
@@ -132,12 +116,9 @@ test.describe('Quarto', () => {
 test.describe('VitePress', () =>
   runChecklist({
     async publish(takeaways, folder) {
-      const prefix = join(toolsFolder, 'vitepress')
-      if (!existsSync(join(prefix, 'node_modules/.bin/vitepress')))
-        await run(folder, 'npm', 'install', '--prefix', prefix, '--no-audit', '--no-fund', 'vitepress@1.6.4')
       const config = recipe('VitePress').replace('{', "{ themeConfig: { search: { provider: 'local' } },")
       await writeFiles(folder, { '.vitepress/config.mjs': config, ...markdownPages(takeaways) })
-      await symlink(join(prefix, 'node_modules'), join(folder, 'node_modules'))
+      await symlink(await installNpmTool('vitepress', 'vitepress@1.6.4'), join(folder, 'node_modules'))
       await copyElements(takeaways, join(folder, 'public'))
       await run(folder, 'node_modules/.bin/vitepress', 'build')
       return await publish(join(folder, '.vitepress/dist'))
@@ -146,6 +127,28 @@ test.describe('VitePress', () =>
       const toggle = page.getByRole('switch').first()
       if ((await toggle.getAttribute('aria-checked')) !== `${theme === 'dark'}`) await toggle.click()
     },
-    leave: followLinkToSyllabus,
-    secondTab: 'button',
+    ...siteWithSyllabus,
   }))
+
+test.describe('Jekyll', () => {
+  const jekyll = findTool('jekyll')
+  test.skip(jekyll === null, 'needs Jekyll: apt-get install jekyll jekyll-theme-minima')
+  runChecklist({
+    async publish(takeaways, folder) {
+      const page = (markup: string) =>
+        `${recipe('A Jekyll page').replace(/<swarm-.*>/, () => markup)}\n[Back to the syllabus](../)`
+      await writeFiles(folder, {
+        '_config.yml': 'theme: minima\nbaseurl: /course\npermalink: pretty\nheader_pages: [index.md]',
+        '_includes/tabswarm.html': recipe('Jekyll and GitHub Pages'),
+        'index.md': `---\nlayout: page\n---\n${syllabus(name => name)}`,
+        ...pagesOf(takeaways, 'md', page),
+      })
+      await copyElements(takeaways, folder)
+      await run(folder, jekyll!, 'build', '--destination', '_site/course')
+      const published = await publishLikeGitHubPages(join(folder, '_site'))
+      return { ...published, url: `${published.url}course/` }
+    },
+    pathOf: name => name,
+    ...siteWithSyllabus,
+  })
+})
