@@ -37,6 +37,7 @@ export const docsSections: readonly DocsSection[] = [
     title: 'Embedding and teaching',
     slugs: [
       'embedding',
+      'explorable',
       'steering',
       'publishing-tools',
       'theming',

@@ -19,6 +19,7 @@ import {
   type Lease,
   thisBrowserTab,
 } from './browser-peers.ts'
+import { connectionStatusOf } from './connection-status.ts'
 import { KnownNames } from './known-names.ts'
 import type { PageRoom } from './page-room.ts'
 import {
@@ -374,6 +375,7 @@ export class PageSwarm {
     for (const fault of browser?.started(number, room.self) ?? []) this.faults.inject(fault as SubroomFault)
     this.#refresh()
     if (isVisitor) this.#reportOwnArrival(pageRoom)
+    if (isVisitor) connectionStatusOf(room)?.addEventListener('change', () => this.#notify())
     this.#notify()
     await new Promise<void>((resolve, reject) =>
       ended.addEventListener('abort', () => {

@@ -36,6 +36,10 @@ test.beforeAll(async () => {
     pageWith(tags.map(tag => `<${tag} loading="eager"></${tag}>`).join('')),
   )
   await writeFile(join(builtSiteFolder(), 'widget-room.html'), pageWith('<swarm-gossip room="cs101"></swarm-gossip>'))
+  await writeFile(
+    join(builtSiteFolder(), 'widget-relay.html'),
+    pageWith('<swarm-gossip room="cs101" relays="ws://127.0.0.1:2"></swarm-gossip>'),
+  )
   await writeFile(join(builtSiteFolder(), 'router.js'), `history.replaceState(null, '', '#/1')`)
   const deck = '<script src="./router.js"></script><swarm-lab protocol="ping"></swarm-lab>'
   await writeFile(join(builtSiteFolder(), 'deck.html'), pageWith(deck))
@@ -125,6 +129,12 @@ test('with a room, every tab is exactly one peer', async ({ context }) => {
   for (const tab of tabs) await expectFullMesh(tab, 2)
   await expect(statusesOn(tabs[0]!)).toHaveText('2 peers, no relay')
   await expect(tabs[0]!.getByRole('alert')).toContainText('Only this browser’s tabs can join the room “cs101”')
+})
+
+test('a room whose relay does not answer says so', { tag: '@full' }, async ({ page }) => {
+  await page.goto(`${site.origin}widget-relay.html`)
+  await expect(page.getByRole('alert')).toContainText(/relay/)
+  await expect(page.locator('[part=status]')).toHaveClass(/limited/)
 })
 
 test('without WebRTC, the peers use a BroadcastChannel and say so', async ({ page }) => {

@@ -25,7 +25,15 @@ const lacksRelay = (pageRoom: PageRoom): boolean =>
 const missingRelayText = ({ name }: PageRoom, t: Translator): string =>
   t('Only this browser’s tabs can join the room “{name}”, because this site has no relay.', { name })
 
+/** Null while some server responds, or if the swarm needs none. */
+function serverProblemOf({ pageRoom, peers: [first] }: PageSwarm, t: Translator): string | null {
+  const problem = pageRoom && first && connectionStatusOf(first.room)?.problem
+  return problem ? serverProblemText(problem, t) : null
+}
+
 export function renderMissingRelay(swarm: PageSwarm | null, t: Translator): Content {
+  const problem = swarm?.pageRoom?.isPublic && serverProblemOf(swarm, t)
+  if (problem) return html`<p class="problem" role="alert">${problem}</p>`
   if (!swarm?.pageRoom || !lacksRelay(swarm.pageRoom)) return nothing
   return html`<p class="problem" role="alert">${missingRelayText(swarm.pageRoom, t)}
     ${t('To let other visitors in, the page’s author can set {relays} or {meet}.', { relays: 'relays="wss://…"', meet: 'meet="anywhere"' })}</p>`
@@ -44,8 +52,10 @@ const allUse = ({ links }: SwarmView, ...routes: readonly string[]): boolean =>
   links.length > 0 && links.every(({ route }) => routes.includes(route))
 
 /** The ways in which this page falls short of a real swarm, if any. */
-export function limitationsText({ view, pageRoom }: PageSwarm, t: Translator): string {
+export function limitationsText(swarm: PageSwarm, t: Translator): string {
+  const { view, pageRoom } = swarm
   const sentences = [
+    serverProblemOf(swarm, t),
     pageRoom && lacksRelay(pageRoom) ? missingRelayText(pageRoom, t) : '',
     allUse(view, 'tabs')
       ? t('WebRTC is not connecting, so the peers in this browser use a BroadcastChannel instead.')
@@ -93,7 +103,7 @@ function discoveryText({ pageRoom, peers }: PageSwarm, t: Translator): string {
   if (!pageRoom) return ''
   if (pageRoom.servers === 'none') return t('These peers found each other without a server.')
   const status = peers[0] && connectionStatusOf(peers[0].room)
-  if (status?.problem) return serverProblemText(status.problem, t)
+  if (status?.problem) return '' // The limitations name it.
   if (pageRoom.servers === 'public') return t('Devices find each other through public servers.')
   return `${t('Devices find each other through this site’s relay.')} ${status?.isPolling ? t(pollingMessage) : ''}`
 }

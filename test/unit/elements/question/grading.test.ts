@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { choicesMatching, isWithin, parseTypedNumber } from '../../../../src/elements/question/grading.ts'
 
-test.each([
+test.each<readonly [string, string, number | null]>([
   ['2,5', 'en', 2.5],
   ['2.5', 'es', 2.5],
   [' −,5 ', 'pt', -0.5],
