@@ -15,9 +15,33 @@ export const narrowHeights = {
   'swarm-vote': 45,
 }
 
+/** The height of a compact activity's diagram in em, in a wide and in a narrow column. */
+export const figureHeights = {
+  'swarm-gossip': [22, 17],
+
+  'swarm-dht': [22, 17],
+
+  'swarm-document': [22, 17],
+
+  'swarm-proof-of-work': [22, 17],
+
+  'swarm-proof-of-stake': [22, 17],
+
+  'swarm-vote': [22, 17],
+} as const
+
 const activities = Object.keys(narrowHeights).join(', ')
 const framed = `${activities}, swarm-lab[slide], ${slideSelector} swarm-lab`
 const others = tags('editor board mining double-spend queues consistency transactions availability shard-keys')
+
+/** The caption below the diagram takes 44 px in a wide column, and 77 px in a narrow one. */
+function reservedFigureCss([tag, [wideEm, narrowEm]]: [string, readonly [number, number]]): string {
+  const wide = 16 * wideEm + 44
+  const narrow = 16 * narrowEm + 77
+  const height =
+    wide > narrow ? `${narrow}px, (100% - 599px) * 999, ${wide}px` : `${wide}px, (600px - 100%) * 999, ${narrow}px`
+  return `:where(${tag}[compact]:not(:defined, [challenge]))::before { padding-block-start: clamp(${height}) }`
+}
 
 /** Only a frame's height is exact. Padding in percent follows the element's width, which a media query cannot. */
 export const reservedSpaceCss = `
@@ -32,6 +56,7 @@ swarm-question:not(:defined) > p { margin: 0 }
 swarm-question [slot=explanation] > :first-child { margin-block-start: 0 }
 swarm-question [slot=explanation] > :last-child { margin-block-end: 0 }
 swarm-question [slot=explanation] { display: var(--swarm-explanation-display, none); font-weight: 400 }
+p:has(> swarm-question) + [slot=explanation] { display: none }
 :where(swarm-lab:not(:defined, [compact], ${framed})) { min-block-size: 704px }
 :where(:is(${framed}):not(:defined))::before {
   content: '';
@@ -42,6 +67,6 @@ ${Object.entries(narrowHeights)
   .map(([tag, em]) => `:where(${tag}:not(:defined, [challenge])) { --narrow-height: ${16 * em}px }`)
   .join('\n')}
 :where(:is(${activities})[compact]:not(:defined, [challenge])) { min-block-size: 0 }
-:where(:is(${activities})[compact]:not(:defined, [challenge]))::before { padding-block-start: clamp(349px, (100% - 599px) * 999, 396px) }
+${Object.entries(figureHeights).map(reservedFigureCss).join('\n')}
 :where(:is(swarm-lab, ${activities}, ${others}):not(:only-child, [slide], ${slideSelector} *)) { margin-block: 16px }
 `

@@ -2,7 +2,7 @@
 // the whole frame.
 
 import { css, unsafeCSS } from 'lit'
-import { narrowHeights } from '../../reserved-space.ts'
+import { figureHeights, narrowHeights } from '../../reserved-space.ts'
 import { personColorStyles } from '../../shared/person-colors.ts'
 import { drawingStyles } from './drawing.ts'
 import { faultStripStyles } from './fault-strip.ts'
@@ -43,6 +43,14 @@ export const controlStyles = css`
   .segments button[aria-pressed='true'] { background: var(--ground); box-shadow: 0 1px 3px #0003; font-weight: 700; }
 `
 
+const heightRules = [
+  ...Object.entries(narrowHeights).map(([tag, em]) => `:host(${tag}) .frame { --narrow-height: ${em}em; }`),
+  ...Object.entries(figureHeights).map(
+    ([tag, [wide, narrow]]) =>
+      `:host(${tag}) .figure { --figure-height: ${wide}em; --narrow-figure-height: ${narrow}em; }`,
+  ),
+]
+
 export const frameStyles = css`
   ${personColorStyles}
   ${drawingStyles}
@@ -50,11 +58,7 @@ export const frameStyles = css`
   ${faultStripStyles}
   ${textViewStyles}
   :host { box-shadow: none !important; }
-  ${unsafeCSS(
-    Object.entries(narrowHeights)
-      .map(([tag, em]) => `:host(${tag}) .frame { --narrow-height: ${em}em; }`)
-      .join(''),
-  )}
+  ${unsafeCSS(heightRules.join(''))}
   .frame {
     --control-text: calc(0.875 * var(--text));
     position: relative;
@@ -147,7 +151,7 @@ export const frameStyles = css`
 
   ::slotted([slot='caption']) { margin: var(--space-2) 0 0 !important; color: var(--quiet); font-size: calc(0.9375 * var(--text)); text-align: center; }
   .figure { --control-text: calc(0.875 * var(--text)); position: relative; }
-  .figure > .overview { block-size: var(--swarm-figure-height, 22em); }
+  .figure > .overview { block-size: var(--swarm-figure-height, var(--figure-height)); }
   /* The page must not move when the caption changes, so there is room for a long one. */
   .figure > .caption { max-inline-size: 44em; min-block-size: calc(2.5 * var(--text)); font-size: calc(0.9375 * var(--text)); line-height: 1.3; max-block-size: none; margin: var(--space-1) auto 0; overflow: visible; text-align: center; text-wrap: balance; }
   .describe { position: absolute; z-index: 1; inset: 0 0 auto auto; font-size: var(--small); }
@@ -187,7 +191,7 @@ export const frameStyles = css`
     .chips button { flex: none; }
     .details { grid-area: details; padding-block: var(--space-1); }
     .presence { grid-area: presence; padding-block: 0; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
-    .figure > .overview { block-size: var(--swarm-figure-height, 17em); }
+    .figure > .overview { block-size: var(--swarm-figure-height, var(--narrow-figure-height)); }
     .figure > .caption { min-block-size: calc(4.5625 * var(--text)); font-size: var(--control-text); }
     .wide-only { display: none; }
     /* Below the caption, the button would miss a phone's first screen. */
