@@ -49,6 +49,8 @@ export const renderDrawing = ({ width, height }: Size, label: string, body: unkn
 
 export interface PeerOptions extends Point {
   readonly radius: number
+  /** The room for the name inside the disc. A longer name is shortened. The default is `nameWidthMax`. */
+  readonly nameWidth?: number
   /** Draws only the outline, for a peer that lacks something. */
   readonly isHollow?: boolean
   /** Short lines next to the disc. They follow the note that says where the peer runs or that it is away. */
@@ -64,16 +66,25 @@ export interface PeerOptions extends Point {
 /** Every generated name fits, such as "Puma42". */
 export const nameWidthMax = 7 * characterWidth
 
-export const discHalfWidthOf = (name: string, radius: number): number =>
-  radius < 9 ? radius : Math.max(radius, (fitText(name, nameWidthMax).length * characterWidth) / 2 + 5)
+export const discHalfWidthOf = (name: string, radius: number, nameWidth = nameWidthMax): number =>
+  radius < 9 ? radius : Math.max(radius, (fitText(name, nameWidth).length * characterWidth) / 2 + 5)
 
 /** A disc in the peer's color, which widens to hold its name. Below a radius of 9, it is only a dot. */
 export function renderPeer(peers: PeerDirectory, id: PeerId, options: PeerOptions): SVGTemplateResult {
-  const { x, y, radius, isHollow = false, notesAt = 'below', notesMax, isCompact = false } = options
+  const {
+    x,
+    y,
+    radius,
+    nameWidth = nameWidthMax,
+    isHollow = false,
+    notesAt = 'below',
+    notesMax,
+    isCompact = false,
+  } = options
   const member = peers.get(id)
   const label = peers.nameOf(id)
-  const inside = fitText(label, nameWidthMax)
-  const halfWidth = discHalfWidthOf(label, radius)
+  const inside = fitText(label, nameWidth)
+  const halfWidth = discHalfWidthOf(label, radius, nameWidth)
   const notes = [peers.noteOf(id), ...(options.notes ?? [])].filter(note => note !== '')
   const lines = notesAt === 'none' ? [] : notes.slice(0, notesMax)
   const lineHeight = isCompact ? 13 : 15
