@@ -97,10 +97,13 @@ async function save(path: string): Promise<void> {
   }
 }
 
+/** An activity needs the network code, which a reader who never scrolls to it must not have to download. */
+const activityTag = /^swarm-(gossip|dht|document|proof-of-work|proof-of-stake|vote)$/
+
 function describePage(path: string, root: string): SaveRequest {
   const tags = [...document.querySelectorAll('*')]
     .map(({ localName }) => localName)
-    .filter(name => /^swarm-/.test(name))
+    .filter(name => /^swarm-/.test(name) && !activityTag.test(name))
   const labs = [...document.querySelectorAll('swarm-lab')].map(lab => `labs/${lab.getAttribute('protocol')}`)
   const catalogs = ['site', 'ui', 'glossary', ...labs, ...(labs.length > 0 ? ['labs/shared'] : [])]
   const { lang } = document.documentElement

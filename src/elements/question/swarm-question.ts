@@ -70,7 +70,7 @@ export class SwarmQuestion extends LitElement {
   declare field: string
   /** A command, such as `--look-up`, that the widget performs when the reader commits to a prediction. */
   declare command: string
-  /** The command's first parameter. */
+  /** The command's first parameter. `data-NAME` attributes give the others, as on a button. */
   declare value: string
   /** Prints the correct answer and the explanation, even if the reader has not answered. */
   declare printSolution: boolean
@@ -236,7 +236,7 @@ export class SwarmQuestion extends LitElement {
     if (!this.command || widget === null) return
     const { describeError, performCommand } = await import('../shared/commands.ts')
     try {
-      if (!signal.aborted) await performCommand(widget, this.command, this.#commandValue)
+      if (!signal.aborted) await performCommand(widget, this.command, this.#commandValue, this.dataset)
     } catch (error) {
       if (signal.aborted) return
       // The reader has reset the widget.
@@ -253,7 +253,13 @@ export class SwarmQuestion extends LitElement {
   async #checkCommand(widget: Element | null): Promise<void> {
     const { command } = this
     const value = this.#commandValue
-    const request = JSON.stringify([widget?.localName, widget?.matches(':defined'), command, value])
+    const request = JSON.stringify([
+      widget?.localName,
+      widget?.matches(':defined'),
+      command,
+      value,
+      { ...this.dataset },
+    ])
     if (request === this.#checkedCommand) return
     this.#checkedCommand = request
     let mistake: string | null = null
@@ -262,7 +268,9 @@ export class SwarmQuestion extends LitElement {
         import('../shared/commands.ts'),
         this.#localize.loaded,
       ])
-      await checkCommand(widget, command, value).catch(error => (mistake = describeError(error, this.#localize.t)))
+      await checkCommand(widget, command, value, this.dataset).catch(
+        error => (mistake = describeError(error, this.#localize.t)),
+      )
     }
     if (request === this.#checkedCommand) this.commandMistake = mistake
   }

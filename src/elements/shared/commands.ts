@@ -30,10 +30,15 @@ export async function performCommand(
   )
 }
 
-/** Rejects if the element has no such command, or if `value` does not suit it. */
-export async function checkCommand(element: Element, command: string, value?: string): Promise<void> {
+/** Rejects if the element has no such command, or if `value` and `data` do not suit it. */
+export async function checkCommand(
+  element: Element,
+  command: string,
+  value?: string,
+  data: object = {},
+): Promise<void> {
   const { name, action } = await actionOf(element, command)
-  checkParameters(name, action, withValue(name, action, {}, value))
+  checkParameters(name, action, withValue(name, action, parametersIn(data, action), value))
 }
 
 /** Styles a button that the page has left unstyled, and reports its mistakes before anyone presses it. */

@@ -25,6 +25,7 @@ import { durationOf, type PlanStep, parseLessonPlan } from '../../../src/service
 import { LabClusterConfigReader } from '../../../src/services/live-lab/cluster-config.ts'
 import { labFolders } from '../protocols/all-labs.ts'
 import { playSolution } from './exercise-solutions.ts'
+import { mistakesIn } from './steering-markup.ts'
 
 /** A task sits above the student's card on a phone. */
 const taskLengthMax = 120
@@ -43,9 +44,16 @@ function outlineOf(source: string): string[] {
   )
   const inline = tokens.flatMap(({ children }) => children ?? [])
   const choices = inline.map(({ content }) => content).filter(content => content.startsWith('<swarm-choice'))
+  const buttons = inline.map(({ content }) => content).filter(content => content.startsWith('<button'))
   const links = inline.flatMap(token => token.attrGet('href') ?? [])
-  return [...blocks, ...choices, ...links.map(String).sort()]
+  return [...[...blocks, ...choices, ...buttons].map(withoutWords), ...links.map(String).sort()]
 }
+
+/** An activity's keys, values and texts are translated too. */
+const withoutWords = (tag: string): string =>
+  tag
+    .replace(/ (entries|rumor|text|question|data-value|data-text)=("[^"]*"|'[^']*')/g, ' $1')
+    .replace(/(command="--(?:look-up|store|spread|insert)" value)="[^"]*"/, '$1')
 
 const tagsIn = (html: string): string[] => html.match(/<\/?[a-z][^>]*>/g) ?? []
 
@@ -59,6 +67,20 @@ test('detects a translation with a missing link or a different answer', () => {
   expect(choice('[Yes](#lab?seed=2)', ' correct')).toEqual(choice('[Sí](#lab?seed=2)', ' correct'))
   expect(choice('Yes', ' correct')).not.toEqual(choice('Sí'))
   expect(outlineOf('[No](#lab?seed=2)')).not.toEqual(outlineOf('No'))
+})
+
+test.each([
+  ['<swarm-dht replica="2">', 'Unknown attribute "replica"'],
+  ['<swarm-dht entries="exam">', 'must be a JSON object'],
+  ['<button commandfor="tabel" command="--heal">', 'the ID "tabel"'],
+  ['<button commandfor="table" command="--get" value="exam">', 'Unknown command "--get"'],
+  ['<button commandfor="table" command="--store" value="exam">', 'needs the parameter “value”'],
+  ['<button commandfor="table" command="--crash" value="closest, Ben, 3">', 'Unknown peer "3"'],
+  ['<swarm-question for="table" event="lookup" field="hop">', 'Unknown field "lookup.hop"'],
+])('detects the mistake in %s', (tag, mistake) => {
+  expect(mistakesIn(`<swarm-dht id="table" peers="Ana, Ben" compact>${tag}`)).toEqual([
+    expect.stringContaining(mistake),
+  ])
 })
 
 test('the position of an option does not give the answer away', () => {
@@ -91,6 +113,10 @@ describe.each(chapterNames)('%s', name => {
   test.each(languages)('has the same outline in every language: %s', language => {
     const translated = sourceOf(language, name).replaceAll(`?lang=${language}&`, '?lang=en&')
     expect(outlineOf(translated)).toEqual(outlineOf(source))
+  })
+
+  test.each(languages)('has only valid activities, command buttons and predictions: %s', language => {
+    expect(mistakesIn(sourceOf(language, name))).toEqual([])
   })
 
   test('saves each question and exercise under a key of its own', () => {

@@ -297,7 +297,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   }
 
   #renderChallenge(): TemplateResult {
-    void loadElement('swarm-solo-challenge')
+    if (this.#connection.isAwake) void loadElement('swarm-solo-challenge')
     return html`<swarm-solo-challenge exportparts="frame" .kind=${this.#definition.kind} .t=${this.language.t} .takesFocus=${this.#hasSwitched}
       @close=${() => this.#switchTo('demo')}></swarm-solo-challenge>`
   }

@@ -88,6 +88,11 @@ export class PageSwarmController implements ReactiveController {
     return this.#error ?? this.swarm?.error ?? null
   }
 
+  /** Whether the element has come near the viewport, or is needed wherever it is. */
+  get isAwake(): boolean {
+    return this.#isAwake
+  }
+
   /** Starts the swarm wherever the element is. */
   wake(): void {
     PageSwarmController.#nearby?.unobserve(this.#host)

@@ -1,0 +1,60 @@
+// Reads the course's explorable explanations, and presses their buttons.
+
+import { expect, type Page, type Request, test } from '@playwright/test'
+import { useSite } from './site-server.ts'
+
+const site = useSite()
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+
+test('the DHT explanation starts when the reader gets there, and its story comes true', async ({ page }) => {
+  const networkCode: string[] = []
+  const record = (pattern: RegExp) => (request: Request) =>
+    pattern.test(request.url()) && networkCode.push(request.url())
+  page.on('request', record(/\/(join-room|room|swarm)-[\w-]{8}\.js/))
+  // The context also sees the service worker's requests.
+  page.context().on('request', record(/\/join-room-/))
+  await page.goto(`${site.origin}demo/course/en/peer-to-peer.html`)
+  // Saving the chapter for offline use is the last thing that the page does by itself.
+  await expect(page.locator('html')).toHaveAttribute('data-offline', /ready|failed/, { timeout: 20_000 })
+  expect(networkCode).toEqual([])
+
+  await page.getByRole('link', { name: 'Distributed hash tables' }).click()
+  const figure = page.locator('#table')
+  const expectCaption = (text: string) =>
+    expect(figure.locator('[part=caption]')).toContainText(text, { timeout: 20_000 })
+  await expect(figure).toBeInViewport({ ratio: 1 })
+  await press(page, 'Look up the date')
+  await expectCaption('found “exam” = “June 12”')
+  expect(networkCode).not.toEqual([])
+  await press(page, 'Crash the closest peer')
+  await expectCaption('“exam” has lost its replica')
+  await press(page, 'look up the date again')
+  await expectCaption('A value survives as long as one replica does.')
+  await press(page, 'crash all holders at once')
+  await expectCaption('No online peer has a replica of “exam” now')
+  await expect(figure).toBeInViewport({ ratio: 0.9 })
+})
+
+test('the gossip explanation shows what its buttons say, and checks a prediction', { tag: '@full' }, async ({
+  page,
+}) => {
+  await page.goto(`${site.origin}demo/course/en/failure-detection.html#section-5`)
+  const figure = page.locator('#rumor')
+  const expectCaption = (text: RegExp) =>
+    expect(figure.locator('[part=caption]')).toContainText(text, { timeout: 30_000 })
+  await expect(figure).toBeInViewport({ ratio: 1 })
+  await press(page, 'tell all six others')
+  await expectCaption(/all 7 peers know.* 36 copies were duplicates/)
+  await press(page, 'Tell just one, with anti-entropy')
+  await expectCaption(/by anti-entropy|all 7 peers know.* 1 copy was a duplicate/)
+
+  const question = page.locator('swarm-question[name=duplicates]')
+  await question.getByRole('textbox').fill('22')
+  await question.getByRole('button', { name: 'Predict' }).click()
+  // One rumor in a hundred misses a peer.
+  await expect(question.getByRole('status')).toContainText(/Correct\.\s+Result: 22|Not quite\.\s+Result: 19/)
+
+  await page.getByText('Challenge: play one peer').click()
+  await expect(page.locator('swarm-gossip[challenge]').getByRole('button').first()).toBeVisible()
+})
