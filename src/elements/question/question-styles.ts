@@ -24,7 +24,7 @@ export const questionStyles = css`
   .wrong { background: var(--bad-ground); }
   /* The explanation's first line continues after it, whatever element holds that line. */
   .verdict { float: inline-start; margin-inline-end: 0.3em; }
-  [name='explanation']::slotted(*) { display: block !important; margin: 0 !important; }
+  [name='explanation']::slotted(*) { display: block !important; margin: 0 !important; font: inherit !important; }
   .mistake { margin-block-end: var(--space-2); padding: var(--space-2) var(--space-3); border-inline-start: 4px solid var(--vermillion); background: var(--bad-ground); overflow-wrap: anywhere; }
   .solution { display: none; }
   @media print {

@@ -7,7 +7,7 @@ import type { SavedValues } from '../../storage/saved-values.ts'
 import { isElementName, loadElement } from '../element-loaders.ts'
 import { baseStyles } from '../shared/base-styles.ts'
 import { LocalizeController } from '../shared/localize-controller.ts'
-import { ancestorsOf } from '../shared/surroundings.ts'
+import { ancestorsOf, slideSelector } from '../shared/surroundings.ts'
 import { textAttribute } from '../shared/text-attribute.ts'
 import { type Answer, reportProgress } from './events.ts'
 import { findMistake, findUnknownField, keyOfChoice, labEvents, type Widget } from './find-mistake.ts'
@@ -234,7 +234,8 @@ export class SwarmQuestion extends LitElement {
     this.getRootNode().addEventListener(`swarm-${this.#eventName}`, this.#onResult, { capture: true, signal })
     const widget = this.#widget
     if (!this.command || widget === null) return
-    const { describeError, performCommand } = await import('../shared/commands.ts')
+    const { describeError, performCommand, reveal } = await import('../shared/commands.ts')
+    reveal(widget)
     try {
       if (!signal.aborted) await performCommand(widget, this.command, this.#commandValue, this.dataset)
     } catch (error) {
@@ -328,6 +329,11 @@ export class SwarmQuestion extends LitElement {
   }
 
   #findMistake(): string | null {
+    // The HTML parser closes a paragraph, and the question inside it, where the next one starts.
+    if (this.parentElement?.matches('p:has(+ [slot=explanation])'))
+      return this.#localize.t(
+        'This question is inside a paragraph, which has cut off its explanation. Put its opening tag on a line of its own.',
+      )
     const page = pagesOfQuestions.get(this)
     const [first] = [...pagesOfQuestions].find(([other, itsPage]) => other.name === this.name && itsPage === page) ?? []
     const markup = {
@@ -498,11 +504,15 @@ export class SwarmQuestion extends LitElement {
   }
 }
 
-/** Hosts serve one page as `/page`, `/page/`, `/page.html` and `/page/index.html`. */
+/** Hosts serve one page as `/page`, `/page/`, `/page.html` and `/page/index.html`. A hash router keeps its own path in the fragment. */
 const pageOf = (question: Element): string =>
   ancestorsOf(question)
     .map(ancestor => ancestor.getAttribute('data-swarm-page'))
-    .find(Boolean) ?? location.pathname.replace(/(\/index)?\.html?$|\/$/, '')
+    .find(Boolean) ?? location.pathname.replace(/(\/index)?\.html?$|\/$/, '') + routeOf(question)
+
+/** A deck's fragment names the current slide, which has nothing to do with the slide that holds the question. */
+const routeOf = (question: Element): string =>
+  question.closest(slideSelector) ? '' : (/^#!?\/[^?#]+/.exec(location.hash)?.[0] ?? '')
 
 /** The events of the page's own elements are unknown, so any name may be right. */
 function widgetOf(element: Element): Widget {

@@ -111,7 +111,7 @@ function withValue(name: string, { parameters }: Action, given: object, value: u
 }
 
 /** On a phone, the figure may be a screen away from its button. */
-function reveal(target: Element): void {
+export function reveal(target: Element): void {
   const { top, bottom, height } = target.getBoundingClientRect()
   const visibleHeight = Math.min(bottom, innerHeight) - Math.max(top, 0)
   if (visibleHeight >= 0.75 * Math.min(height, innerHeight)) return
@@ -158,7 +158,7 @@ function styleButtonsOf(id: string): void {
   const sheet = new CSSStyleSheet()
   sheet.replaceSync(`
     :where(${buttons}) {
-      padding: 0.05em 0.4em; border: 1px solid transparent; border-radius: 0.35em; background: #0084e022; color: color-mix(in oklab, currentColor 40%, #0084e0);
+      padding: 0.05em 0.4em; border: 1px solid transparent; border-radius: 0.35em; background: #0084e022; color: color-mix(in oklab, currentColor 50%, #0090ff);
       font: inherit; font-weight: 600; line-height: 1.35; text-align: start; cursor: pointer;
     }
     :where(${buttons}:hover) { border-color: currentColor; }

@@ -63,6 +63,28 @@ test('checks a choice only on request, allows another try, and remembers it', as
   ])
 })
 
+test('keeps the answers of a hash router’s pages apart', { tag: '@full' }, async ({ page }) => {
+  await openPage(page, replicas)
+  const visit = async (route: string) => {
+    await page.goto(`${origin}/#/${route}`)
+    await page.reload()
+  }
+  await visit('dht')
+  await page.getByRole('radio', { name: 'Two' }).check()
+  await page.getByRole('button', { name: 'Check' }).click()
+  await visit('gossip')
+  await page.getByRole('radio', { name: 'One' }).check()
+  await page.getByRole('button', { name: 'Check' }).click()
+  await visit('dht?id=replicas')
+  await expect(page.getByRole('status')).toHaveText('Correct.')
+})
+
+test('hides and reports an explanation that a paragraph has cut off', { tag: '@full' }, async ({ page }) => {
+  await openPage(page, `<p>${replicas}</p>`)
+  await expect(page.getByRole('alert')).toContainText('This question is inside a paragraph')
+  await expect(page.getByText('two replicas')).toBeHidden()
+})
+
 test('checks a prediction against the next event of its own widget', async ({ page }) => {
   await openPage(
     page,
