@@ -158,11 +158,11 @@ export abstract class ActivitySession<
     return this.isSettled
   }
 
-  /** The model that acts for this page: the visitor's, unless that peer is offline. Throws until a model is open. */
+  /** The model that acts for this page: the visitor's, unless that peer is offline. Throws while no model is open. */
   get actor(): Model {
     const models = [...this.models]
     const [, model] = models.find(([{ isOnline }]) => isOnline) ?? models[0] ?? []
-    if (model === undefined) throw new Error('No peer has joined the activity yet.')
+    if (model === undefined) throw new ActionError(msg('No peer on this page is running.'))
     return model
   }
 
