@@ -20,7 +20,7 @@ export const payFormStyles = css`
 export interface Payer {
   readonly recipients: readonly PeerId[]
   readonly payment: Payment | null
-  pay(recipient: PeerId, amount: number): Promise<void>
+  pay(recipient: PeerId, amount: number): Promise<unknown>
 }
 
 interface PayFormContext {

@@ -126,14 +126,16 @@ export abstract class ChainModel<V extends ProtocolSchema = any, Node = any, Rep
   }
 
   /** Resolves once the node has answered, which a chain with finality does when the payment is final. */
-  async pay(recipient: PeerId, amount: number): Promise<void> {
-    const [payer, payee] = [this.cluster.ownNode, this.nodeOf(recipient)]
-    if (payer === null || payee === undefined) return
+  async pay(recipient: PeerId, amount: number): Promise<PaymentStatus> {
+    const payer = this.cluster.ownNode
+    const payee = this.nodeOf(recipient)
+    if (payer === null || payee === undefined) return { type: 'refused', reason: 'a peer has no node' }
     const payment = { recipient, amount, balance: this.balance, outcome: null as Outcome | null }
     this.#payment = payment
     this.options.onChange()
     payment.outcome = await this.cluster.request(payer, this.wallet.requestFor({ payer, payee, amount, fee: 0 }))
     this.options.onChange()
+    return paymentStatus(payment.outcome, this.wallet, this.node)
   }
 
   /** Starts over from a new genesis block, with the peers that are present. */

@@ -85,5 +85,5 @@ export function balanceOf(model: ChainModel, name: string): number {
   return model.wallet.accountsIn(model.node).find(account => account.owner === owner)?.amount ?? 0
 }
 
-export const pay = (payer: ChainModel, payee: ChainModel, amount: number): Promise<void> =>
+export const pay = (payer: ChainModel, payee: ChainModel, amount: number): Promise<unknown> =>
   advanceTimeUntilSettled(payer.pay(payee.cluster.self, amount))

@@ -155,5 +155,5 @@ it('pauses mining while the activity is hidden', async () => {
 it('says why a payment fails', async () => {
   const { session } = openPage()
   await expect(settle(session.perform('pay', { to: 'Cat', amount: 1 }))).rejects.toThrow('is named "Cat"')
-  await expect(settle(session.perform('pay', { to: 'Fox', amount: 1 }))).rejects.toThrow('The payment was rejected')
+  await expect(settle(session.perform('pay', { to: 'Fox', amount: 1 }))).rejects.toThrow('with a balance of 0 coins')
 })
