@@ -77,7 +77,10 @@ async function startLab(takeaways: Takeaways, folder: string): Promise<Published
 }
 
 interface LabWindow {
-  readonly jupyterapp: { readonly commands: { execute(command: string, options: object): Promise<unknown> } }
+  readonly jupyterapp: {
+    readonly commands: { execute(command: string, options: object): Promise<unknown> }
+    readonly shell: { widgets(area: string): Iterable<{ dispose(): void }> }
+  }
 }
 
 const execute = (page: Page, command: string, options = {}) =>
@@ -99,10 +102,11 @@ test.describe('JupyterLab', () => {
       path: labPath(''),
       goTo: (page, name) => page.locator('.jp-DirListing').getByText(`${name}.ipynb`, { exact: true }).dblclick(),
     },
-    async leave(page) {
-      await execute(page, 'docmanager:save')
-      await execute(page, 'application:close')
-    },
+    // The Close command may ask whether to save, because a kernel that starts changes the notebook's metadata.
+    leave: page =>
+      page.evaluate(() => {
+        for (const widget of [...(window as unknown as LabWindow).jupyterapp.shell.widgets('main')]) widget.dispose()
+      }),
     async setTheme(page, theme) {
       await execute(page, 'apputils:change-theme', { theme: theme === 'dark' ? 'JupyterLab Dark' : 'JupyterLab Light' })
       await expect(page.locator('body')).toHaveAttribute('data-jp-theme-light', `${theme === 'light'}`)
