@@ -21,7 +21,7 @@ export const figureHeights = {
 
   'swarm-dht': [22, 17],
 
-  'swarm-document': [22, 17],
+  'swarm-document': [25, 20],
 
   'swarm-proof-of-work': [22, 17],
 

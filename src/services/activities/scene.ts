@@ -58,6 +58,11 @@ export class PeerDirectory {
     return this.#faults.isCut(one, other)
   }
 
+  /** Whether only a partition keeps the peer from being online. */
+  isPartitioned(id: PeerId): boolean {
+    return this.#faults.partitioned.includes(id)
+  }
+
   /** A peer has one name, in every sentence and drawing and on every page. */
   nameOf(id: PeerId): string {
     return this.#knownNameOf(id) || this.#t('Guest')

@@ -51,6 +51,8 @@ export abstract class Tour<Session extends AnySession = AnySession> {
   caption = ''
   /** A partition affects all of the swarm's activities. Those that cannot draw one treat its second side as absent, and offer to heal it. */
   protected readonly explainsPartitions: boolean = false
+  /** Whether the session's captions say more about a partition than that it exists. A figure then shows those. */
+  protected readonly captionsPartitions: boolean = false
   readonly #notices = new Notices(() => this.session.refresh())
   readonly #tabSteps: TabSteps
   #next: Experiment | null = null
@@ -320,7 +322,7 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     if (snapshot === null || !this.#isShown) return
     const partition = this.#partitionText(snapshot.scene)
     if (this.session.isFigure) {
-      this.caption = partition ?? snapshot.caption
+      this.caption = partition === null || this.captionsPartitions ? snapshot.caption : partition
       return
     }
     this.#next = partition === null ? this.#suggestNext(snapshot) : this.healExperiment(() => this.session.isSettled)

@@ -20,6 +20,7 @@ import { namedPeersMax, type Scene } from '../../../services/activities/scene.ts
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Content, Size } from '../frame/content.ts'
 
+/** A figure is about its author's sentence and names, so `.whole` wraps and widens what a frame would clip. */
 export const overviewStyles = css`
   .replicas { display: flex; flex-direction: column; block-size: 100%; padding: 0.75em; line-height: 1.3; }
   .history { flex: 1; display: flex; flex-direction: column; justify-content: center; min-block-size: 0; }
@@ -73,6 +74,14 @@ export const overviewStyles = css`
   .short .items { gap: 0.2em; min-block-size: 3.7em; }
   .short .item .content { margin: 0; line-height: 2; }
   .short .rule { padding-block: 0.1em; }
+  .whole .holder { flex: none; max-inline-size: 100%; }
+  .whole .holders { min-inline-size: 0; }
+  .whole .replica.single > .holders { flex: none; max-inline-size: 55%; }
+  .whole .base .excerpt.wraps, .whole .single .excerpt.wraps { text-wrap: balance; }
+  .whole .item { flex: 0 1 auto; min-inline-size: 3.2em; }
+  .whole .item.tombstone { flex: none; }
+  .whole .item .content { padding-inline: 0.5em; }
+  .whole.short .item .content { padding-inline: 0.15em; }
   @keyframes appear { from { opacity: 0; } }
   @keyframes follow { from { opacity: 1; } to { opacity: 1; offset-distance: 100%; } }
 `
@@ -113,7 +122,7 @@ export function renderOverview(
     isWide: size.width >= 600,
     frame: isMoving ? replay.frame : null,
   }
-  return html`<div class="replicas ${isShort ? 'short' : ''}" data-phase=${history.phase}>
+  return html`<div class="replicas ${isShort ? 'short' : ''} ${scene.isFigure ? 'whole' : ''}" data-phase=${history.phase}>
     <div class="history">${history.phase === 'line' ? renderLine(history, canvas) : renderFork(history, canvas)}</div>
     ${renderStored(history, canvas)}
   </div>`
@@ -124,7 +133,9 @@ const shortClientId = (client: number): string => String(client).padStart(10, '0
 
 function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateResult {
   const { t, peers, width, isShort, isWide, frame } = canvas
-  const columnsMax = isWide ? 4 : 3
+  const nameLength = Math.max(0, ...others.flatMap(({ ids }) => ids).map(id => peers.nameOf(id).length))
+  const namesPerRow = canvas.isFigure ? Math.floor(width / (13 * nameWidth * nameLength + 40)) : Infinity
+  const columnsMax = Math.min(isWide ? 4 : 3, namesPerRow)
   const each = others.flatMap(({ ids, version }) => ids.map(id => ({ ids: [id], version })))
   const order = ({ ids }: Replicas) => peers.members.findIndex(({ id }) => id === ids[0])
   // Too many replicas for a column each share the newest texts' columns. The rest are about to catch up.
@@ -146,7 +157,7 @@ function renderLine({ source, others, edit }: Line, canvas: Canvas): TemplateRes
     <div class="columns">${columns.map(
       ({ ids, version }) => html`<div class="replica">
         ${renderHolders(ids, width / columns.length, rows, canvas)}
-        ${renderExcerpt(version, width / columns.length - 24, isShort ? 13 : isWide ? 17 : 15, canvas, !isCrowded)}
+        ${renderExcerpt(version, width / columns.length - 24, isShort ? 13 : isWide ? 17 : 15, canvas, !isCrowded || canvas.isFigure)}
       </div>`,
     )}</div>`
 }
@@ -164,6 +175,7 @@ function renderFork({ phase, base, trunk, branches, witness, isInSync }: Fork, c
     isMoving: frame !== null,
   }))
   const count = peers.members.length
+  const pastNote = canvas.isFigure ? t('was cut off') : t('was offline')
   const pending =
     phase === 'merging'
       ? t('Exchanging missed edits…')
@@ -176,7 +188,7 @@ function renderFork({ phase, base, trunk, branches, witness, isInSync }: Fork, c
     ${renderWires(forking, { direction: 'out', height }, canvas)}
     <div class="columns">${columns.map(
       column => html`<div class="replica ${column === trunk ? 'trunk' : `away ${hueOf(column)}`}">
-        ${renderHolders(column.ids, width / columns.length, isShort ? 1 : 2, canvas, column !== trunk && phase !== 'forked' ? t('was offline') : undefined)}
+        ${renderHolders(column.ids, width / columns.length, isShort && !canvas.isFigure ? 1 : 2, canvas, column !== trunk && phase !== 'forked' ? pastNote : undefined)}
         ${renderExcerpt(column.version, width / columns.length - (isShort ? 22 : 32), isShort ? 13 : isWide ? 18 : 15, canvas)}
       </div>`,
     )}</div>
@@ -238,7 +250,8 @@ function renderHolders(
     const next = ids[ids.indexOf(id) + 1]
     return next !== undefined && ownNoteOf(next) === ownNoteOf(id) ? '' : ownNoteOf(id)
   }
-  const nameWidthOf = (id: PeerId) => Math.min(9, peers.nameOf(id).length * nameWidth + 1.3) + 0.25
+  const nameWidthOf = (id: PeerId) =>
+    Math.min(canvas.isFigure ? space - 0.25 : 9, peers.nameOf(id).length * nameWidth + 1.3) + 0.25
   const fits = (widths: readonly number[]) => rowCount(widths, space) <= rows
   const hasNotes = ids.length === 1 || fits(ids.flatMap(id => [nameWidthOf(id), noteOf(id).length * proseWidth + 0.4]))
   let named = ids
@@ -265,7 +278,7 @@ function renderExcerpt(
   width: number,
   fontSize: number,
   canvas: Canvas,
-  wraps = false,
+  wraps = canvas.isFigure,
 ): TemplateResult {
   const { t, peers } = canvas
   const { runs } = shorten(version, Math.floor(((wraps ? 1.6 : 1) * width) / (fontSize * proseWidth)))

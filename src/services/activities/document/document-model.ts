@@ -33,6 +33,7 @@ import {
   versionOf,
 } from './items.ts'
 import { type DocumentReport, documentReport, type Place } from './report.ts'
+import type { Splice } from './word-edits.ts'
 
 /** Peers that use different languages must start from the same edit, so these words need no translation. */
 const defaultStarterText = 'pizza sushi'
@@ -48,6 +49,8 @@ type Transfer = DocumentEvents['transfer']
 export interface DocumentSettings {
   /** Must be the same for all peers of a group. */
   readonly starterText?: string
+  /** Keeps this text apart from the room's other texts, on the network and on the disk. */
+  readonly instance?: string
 }
 
 interface WordEdit {
@@ -66,6 +69,7 @@ interface Fork {
 
 export class DocumentModel implements ActivityModel<DocumentReport> {
   readonly reportSchema = documentReport
+  readonly instance: string
   readonly self: PeerId
   readonly document: SharedDocument
   /** Aborts when the model closes. */
@@ -88,20 +92,21 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
   #report: DocumentReport | null = null
 
   static async open(options: ModelOptions, settings: DocumentSettings = {}): Promise<DocumentModel> {
-    return new DocumentModel(options, settings, await openModelDisk(options, textFormat))
+    return new DocumentModel(options, settings, await openModelDisk(options, textFormat, settings.instance))
   }
 
   constructor(
     options: ModelOptions,
-    { starterText = defaultStarterText }: DocumentSettings = {},
+    { starterText = defaultStarterText, instance = 'document' }: DocumentSettings = {},
     disk: ModelDisk<Uint8Array> = noDisk,
   ) {
     const { room, signal } = options
     this.#options = options
     this.#starterText = starterText
+    this.instance = instance
     this.self = room.self
     this.signal = signal
-    this.document = openDocumentIn(room, 'swarm-document', { storage: 'memory' })
+    this.document = openDocumentIn(room, `swarm-${instance}`, { storage: 'memory' })
     const { doc } = this.document
     this.#text = doc.getText(yjsTextName)
     this.#authors = doc.getMap('authors')
@@ -184,10 +189,14 @@ export class DocumentModel implements ActivityModel<DocumentReport> {
     const [touchesLeft, touchesRight] = [isInWord(text[index - 1]), isInWord(text[index])]
     const inserted = `${touchesLeft ? ' ' : ''}${word}${touchesLeft && !touchesRight ? '' : ' '}`
     const nextWord = (touchesLeft ? /^ \S{1,30}(?!\S)/ : /^\S{1,30}(?!\S) ?/).exec(text.slice(index))?.[0] ?? ''
-    doc.transact(() => {
-      // Inserting comes first, because yjs would place the word after the tombstone.
-      this.#text.insert(index, inserted)
-      if (replaces) deletePlainText(this.#text, index + inserted.length, nextWord.length)
+    this.splice({ start: index, end: index + (replaces ? nextWord.length : 0), inserted })
+  }
+
+  splice({ start, end, inserted }: Splice): void {
+    this.document.doc.transact(() => {
+      // Inserting comes first, because yjs would place the text after the tombstone.
+      this.#text.insert(start, inserted)
+      deletePlainText(this.#text, start + inserted.length, end - start)
     })
   }
 

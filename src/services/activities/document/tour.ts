@@ -29,6 +29,7 @@ const documentTourRequest = variantOf({
 const documentTourResponse = record({ stateVector, place: nullable(place) })
 
 export class DocumentTour extends Tour<DocumentSession> {
+  protected override readonly captionsPartitions = true
   readonly #tabs = new TabRequests(this, { request: documentTourRequest, response: documentTourResponse, respond })
 
   constructor(swarm: PageSwarm, options: TourOptions<DocumentSession>) {

@@ -1,5 +1,6 @@
 // The shared document in a class. A group writes one text, and a partition makes its two halves diverge and merge.
 
+import type { DocumentSettings } from '../../activities/document/document-model.ts'
 import { type DocumentReport, documentReport } from '../../activities/document/report.ts'
 import { type DocumentPicture, DocumentSession } from '../../activities/document/session.ts'
 import type { Scene } from '../../activities/scene.ts'
@@ -10,6 +11,12 @@ export class ClassDocumentSession extends DocumentSession {
   static readonly loadReportSchema = async () => documentReport
 
   declare protected readonly host: ClassHost
+
+  /** Each run of an activity has a subroom of its own, so its text needs no instance. */
+  protected override get modelSettings(): DocumentSettings {
+    const { text } = this.settings
+    return text === '' ? {} : { starterText: text }
+  }
 
   protected override adapt(scene: Scene<DocumentReport>): Scene<DocumentReport> {
     return fromFirstSide(scene, this.host.lesson)

@@ -26,7 +26,7 @@ it('leads through an edit and two kinds of conflict', async () => {
   await expectCaption(tour, 'Your edit changed your own replica first')
   await mergeConflict(tour, 'Take Fox offline')
   await expectCaption(tour, 'inserted at the same position')
-  expect(events).toEqual([['merge', { peers: ['Fox'] }]])
+  expect(events).toEqual([['merge', { peers: ['Fox'], text: tour.session.actor.text }]])
   await mergeConflict(tour, 'Try another conflict')
   await expectCaption(tour, 'Both sides replaced the same text.')
   expect(new Set([...tour.session.models.values()].map(({ text }) => text)).size).toBe(1)
@@ -70,5 +70,8 @@ it('emits a merge without waiting for its replay', async () => {
   const { events } = follow(tour)
   await runExperiment(tour, 'Type a word')
   await mergeConflict(tour, 'Take Fox offline')
-  expect([tour.session.snapshot?.replay.isPlaying, events]).toEqual([true, [['merge', { peers: ['Fox'] }]]])
+  expect([tour.session.snapshot?.replay.isPlaying, events]).toEqual([
+    true,
+    [['merge', { peers: ['Fox'], text: tour.session.actor.text }]],
+  ])
 })
