@@ -36,7 +36,9 @@ function observeDocument(): void {
 }
 
 const commandButtons = 'button[commandfor][command^="--"]'
-const loadCommands = () => import('./shared/commands.ts')
+/** One promise serves every click, which keeps them in order. */
+let commands: Promise<typeof import('./shared/commands.ts')> | undefined
+const loadCommands = () => (commands ??= import('./shared/commands.ts'))
 
 /** One of our elements, or a frame with our iframe page. */
 const isSteerable = (target: Element | null): boolean =>

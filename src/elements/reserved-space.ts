@@ -5,7 +5,7 @@ import { slideSelector } from './shared/surroundings.ts'
 
 const tags = (kinds: string): string => kinds.replace(/\S+/g, 'swarm-$&').replaceAll(' ', ', ')
 
-/** A narrow frame stacks its parts, so its height in em depends on how much the activity's card has to say. */
+/** A narrow frame stacks its parts, and starts with this height in em. It grows at the bottom if the card has more to say. */
 export const narrowHeights = {
   'swarm-gossip': 42,
   'swarm-dht': 44,

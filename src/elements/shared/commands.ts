@@ -13,6 +13,7 @@ const kebabCase = (name: string): string => name.replace(/[A-Z]/g, letter => `-$
 
 /** The message that follows a button whose command has failed. */
 const messages = new Map<HTMLButtonElement, { readonly message: HTMLElement; readonly isMistake: boolean }>()
+const latestLookups = new WeakMap<Element, Promise<unknown>>()
 const runningCounts = new WeakMap<HTMLButtonElement, number>()
 
 /** `command` is written like `--look-up`, `look-up` or `lookUp`. A `value` that is not an object is the first parameter, and `data` is a button's dataset. */
@@ -22,7 +23,10 @@ export async function performCommand(
   value?: unknown,
   data: object = {},
 ): Promise<unknown> {
-  const { name, action } = await actionOf(element, command)
+  // While the element loads, a later command must not overtake an earlier one.
+  const lookup = Promise.allSettled([latestLookups.get(element)]).then(() => actionOf(element, command))
+  latestLookups.set(element, lookup)
+  const { name, action } = await lookup
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
   return await Reflect.get(element, name).call(
     element,

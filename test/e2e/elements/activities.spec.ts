@@ -3,7 +3,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { narrowHeights } from '../../../src/elements/reserved-space.ts'
 import { fullUnless } from '../../support/tiers.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { embedCode } from '../embedding/embed-dialog.ts'
@@ -24,7 +23,7 @@ import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
-const tags = Object.keys(narrowHeights) as (keyof typeof narrowHeights)[]
+const tags = ['gossip', 'dht', 'document', 'proof-of-work', 'proof-of-stake', 'vote'].map(kind => `swarm-${kind}`)
 
 const pageWith = (body: string) =>
   `<!doctype html><link rel="icon" href="data:,"><script type="module" src="./elements.js"></script>${body}`
@@ -228,9 +227,16 @@ test('every activity can be reached by keyboard, fits a phone, and passes axe', 
   }
 })
 
+function unusedHeightOf(frame: Element): number {
+  const details = frame.querySelector('.details')!
+  const content = new Range()
+  content.selectNodeContents(details)
+  return details.clientHeight - content.getBoundingClientRect().height
+}
+
 for (const tag of tags)
   test(
-    `<${tag}> fits a slide, a text column and a phone, and keeps its height`,
+    `<${tag}> keeps its height on a slide and in a text column, and fills it on a phone`,
     fullUnless(['swarm-gossip', 'swarm-proof-of-work'].includes(tag)),
     async ({ page }) => {
       await page.goto(`${site.origin}${tag}.html`)
@@ -240,10 +246,10 @@ for (const tag of tags)
         await expect(nextButtonOn(page)).toBeEnabled()
         await expect(captionOn(page)).toHaveText(/\w/)
         await expectToFit(page)
-        expect(await page.locator(tag).boundingBox()).toMatchObject({
-          width,
-          height: width < 600 ? 16 * narrowHeights[tag] : 540,
-        })
+        const box = await page.locator(tag).boundingBox()
+        expect(box?.width).toBe(width)
+        if (width >= 600) expect(box?.height).toBe(540)
+        else expect(await activityOn(page).evaluate(unusedHeightOf)).toBeLessThan(80)
       }
     },
   )

@@ -139,6 +139,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
   #openedInstance = ''
   /** Wakes the actions that were requested before the swarm had loaded. */
   readonly #waiting: (() => void)[] = []
+  #handedOver: Promise<unknown> = Promise.resolve()
   #size: Size = { width: 0, height: 0 }
   #viewName: ViewName = 'diagram'
   /** Once the Network view has been opened, it keeps capturing behind the other views until the element is hidden. */
@@ -445,7 +446,16 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
 
   async #perform(action: string, given: unknown): Promise<unknown> {
     const parameters = checkParameters(action, (this.constructor as typeof ActivityElement).actions[action]!, given)
-    const { steer } = await import('../../../services/activities/steering.ts')
+    // Imports can finish in any order, so each request waits until the previous one has been handed over.
+    const request = this.#handedOver.then(async () => {
+      const { steer } = await import('../../../services/activities/steering.ts')
+      return { result: steer(await this.#tourFor(action), action, parameters) }
+    })
+    this.#handedOver = request.catch(() => {})
+    return await (await request).result
+  }
+
+  async #tourFor(action: string): Promise<ItsTour> {
     this.#connection.wake()
     this.challenge = false // Actions need the demo's peers.
     await this.updateComplete // The caller may just have changed a setting.
@@ -456,7 +466,7 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
       else await new Promise<void>(resolve => this.#waiting.push(resolve))
     }
     this.#setPaused(false)
-    return await steer(this.#tour, action, parameters)
+    return this.#tour
   }
 
   #applySettings(changes: Readonly<Record<string, unknown>>): void {

@@ -174,7 +174,9 @@ export const frameStyles = css`
   @container (width < 37.5em) {
     .frame {
       grid-template: 'top' 2.875em 'overview' calc(16.25em + var(--strip, 0em)) 'chips' auto 'main' auto 'caption' 8.75em 'details' minmax(0, 1fr) 'presence' auto / minmax(0, 1fr);
-      block-size: var(--narrow-height);
+      block-size: auto;
+      min-block-size: var(--narrow-height);
+      max-block-size: 50em;
       reading-flow: grid-rows;
     }
     swarm-solo-challenge { min-block-size: 50em; }
@@ -182,7 +184,7 @@ export const frameStyles = css`
     .top h2 { margin-inline-end: 0; font-size: var(--control-text); }
     .top .status { gap: var(--space-1); }
     .top select.views { padding-inline: var(--space-1); }
-    .frame.shows-network { grid-template: 'top' 2.875em 'overview' minmax(0, 1fr) 'caption' 8.75em / minmax(0, 1fr); }
+    .frame.shows-network { grid-template: 'top' 2.875em 'overview' minmax(0, 1fr) 'caption' 8.75em / minmax(0, 1fr); block-size: 50em; }
     .shows-network > .network { grid-area: overview; }
     .side { display: contents; }
     .main, .chips, .details, .presence { margin: 0; padding: var(--space-2) calc(0.75 * var(--text)); background: var(--raised); }
@@ -197,7 +199,7 @@ export const frameStyles = css`
     /* Below the caption, the button would miss a phone's first screen. */
     .caption-bar { gap: var(--space-2); align-items: start; padding: var(--space-2) 0.75em; border: 0; }
     .next { inline-size: 8em; padding-inline: var(--space-1); }
-    .panel { grid-area: overview / 1 / caption / 1; }
+    .panel { grid-area: overview / 1 / caption / 1; contain: size; }
     .has-panel :is(.chips, .main, .caption-bar) { visibility: hidden; }
     /* Smaller text makes iOS zoom in on a focused field. */
     input, select, textarea { font-size: var(--text); }
