@@ -44,7 +44,8 @@ export const labStyles = css`
   .lab:has(.run-on):has(.parameters.declared) .badge.simulated { position: absolute; clip-path: inset(50%); }
   .parameters { flex: 1 1 auto; justify-content: end; column-gap: var(--space-3); min-inline-size: 0; }
   .try-it { order: 2; display: grid; grid-template-columns: minmax(0, 1fr); align-content: center; min-block-size: 3.25rem; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
-  /* See diagram-height.ts. */
+  /* See diagram-height.ts. Chromium does not measure a stretched grid item with a minimum height again when its content grows. */
+  swarm-diagram { align-self: start; }
   .stage swarm-diagram { scale: var(--diagram-scale); margin-block: calc(var(--diagram-trim, 0px) / -2); }
   .stage[hidden] { display: none; }
   .stage.waiting { place-content: center; min-block-size: 20rem; text-align: center; }
