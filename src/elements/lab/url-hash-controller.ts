@@ -13,20 +13,29 @@ export interface LabLink {
   readonly fields: string
 }
 
+const isOnThisPage = ({ href }: HTMLAnchorElement): boolean => href.split('#')[0] === location.href.split('#')[0]
+
 export class UrlHashController implements ReactiveController {
   readonly #host: LitElement
   #isUnread = true
-  /** A deck rewrites the hash long before the reader gets to the lab's slide. */
-  #firstUrl: string | null = null
+  /** Read instead of the page's URL. A deck rewrites the hash long before the lab's slide, and a router needs it for itself. */
+  #pendingUrl: string | null = null
   readonly #onHashChange = () => {
     this.#isUnread = true
     if (this.#link !== null) this.scrollToLab() // It loads only when it is visible.
     this.#host.requestUpdate()
   }
-  /** A second click on the same link does not change the hash. */
   readonly #onClick = (event: Event) => {
     const link = event.composedPath().find(target => target instanceof HTMLAnchorElement)
-    if (link?.href === location.href && this.#link !== null) this.#onHashChange()
+    if (link === undefined) return
+    // A hash router would take a link in the text for another page.
+    if (location.hash.startsWith('#/') && isOnThisPage(link) && this.#linkIn(link.href)?.type === 'text') {
+      event.preventDefault()
+      this.#pendingUrl = link.href
+      this.#onHashChange()
+    }
+    // A second click on the same link does not change the hash.
+    if (link.href === location.href && this.#link !== null) this.#onHashChange()
   }
 
   constructor(host: LitElement) {
@@ -35,7 +44,7 @@ export class UrlHashController implements ReactiveController {
   }
 
   hostConnected(): void {
-    if (!this.#host.hasUpdated && this.#host.closest(slideSelector)) this.#firstUrl = openedUrl()
+    if (!this.#host.hasUpdated && this.#host.closest(slideSelector)) this.#pendingUrl = openedUrl()
     window.addEventListener('hashchange', this.#onHashChange)
     window.addEventListener('click', this.#onClick)
     this.#onHashChange()
@@ -51,7 +60,7 @@ export class UrlHashController implements ReactiveController {
     if (!this.#isUnread) return null
     this.#isUnread = false
     const link = this.#link
-    this.#firstUrl = null
+    this.#pendingUrl = null
     return link
   }
 
@@ -67,7 +76,10 @@ export class UrlHashController implements ReactiveController {
   }
 
   get #link(): LabLink | null {
-    const url = this.#firstUrl ?? location.href
+    return this.#linkIn(this.#pendingUrl ?? location.href)
+  }
+
+  #linkIn(url: string): LabLink | null {
     if (this.#host.getAttribute('links') === 'off' || linkFields(url).has('room')) return null
     const { route } = splitFragment(url)
     const fields = new URL(url).hash.slice(route === '' ? 1 : route.length + 2)
