@@ -28,7 +28,7 @@ export const tokens = css`
     --radius-round: 999px;
     --px: calc(1px * var(--scale));
 
-    --ground: var(--swarm-ground, light-dark(#fff, #11151c));
+    --ground: var(--swarm-ground, var(--page-ground, light-dark(#fff, #11151c)));
     --raised: var(--swarm-raised, light-dark(#f4f6f8, #1a202b));
     --ink: var(--swarm-ink, light-dark(#17202b, #e8ecf2));
     --quiet: var(--swarm-quiet, light-dark(#52606f, #a8b3c1));

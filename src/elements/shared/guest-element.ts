@@ -3,7 +3,7 @@
 
 import type { CSSResult, CSSResultGroup, LitElement, PropertyDeclaration } from 'lit'
 import { styleSheetOf } from '../../diagrams/style-sheet.ts'
-import { themeToImpose } from './page-theme.ts'
+import { backgroundBehind, themeToImpose } from './page-theme.ts'
 import { ancestorsOf, isHidden, slideSelector, watchSurroundings } from './surroundings.ts'
 
 /** The attributes that take one of a few values. An element validates its other attributes itself. */
@@ -38,6 +38,7 @@ const isInsideGuest = (element: Element): boolean => ancestorsOf(element).slice(
 export function asGuest(element: CustomElementConstructor): CustomElementConstructor {
   return class extends (element as typeof LitElement) {
     readonly #states = this.attachInternals().states
+    readonly #groundSheet = new CSSStyleSheet()
     #connection: AbortController | null = null
     #ink: string | null = null
     #suspectsKey = '[]'
@@ -69,6 +70,7 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
       if (window !== top || origin === 'null')
         void import('./sandbox.ts').then(({ workAroundSandbox }) => workAroundSandbox(this, signal))
       const onChange = () => {
+        this.#followBackground()
         this.#followTheme()
         this.#checkAttributes()
         this.#closeDialogsIfHidden()
@@ -101,6 +103,14 @@ export function asGuest(element: CustomElementConstructor): CustomElementConstru
       if (key === this.#suspectsKey) return
       this.#suspectsKey = key
       void import('./author-errors.ts').then(({ showAttributeErrors }) => showAttributeErrors(this, suspects, known))
+    }
+
+    /** A compact figure has no background of its own, so its halos and hollow shapes need the page's. Printing omits that. */
+    #followBackground(): void {
+      const color = this.matches('[compact]') && !this.getAttribute('theme') ? backgroundBehind(this) : null
+      const sheets = this.shadowRoot?.adoptedStyleSheets
+      if (color !== null && !sheets?.includes(this.#groundSheet)) sheets?.push(this.#groundSheet)
+      this.#groundSheet.replaceSync(color === null ? '' : `@media screen { :host { --page-ground: ${color} } }`)
     }
 
     #followTheme(): void {

@@ -7,11 +7,28 @@ type Theme = 'light' | 'dark'
 
 /** Returns null if the `color-scheme` that the element inherits already matches its surroundings. */
 export function themeToImpose(element: HTMLElement): Theme | null {
-  const styles = ancestorsOf(element)
-    .slice(1)
-    .map(ancestor => getComputedStyle(ancestor))
+  const styles = stylesAround(element)
   const shown = shownTheme(styles)
   return shown === declaredTheme(styles[0]?.colorScheme ?? '') ? null : shown
+}
+
+/** The color behind the element. Null if the page sets none, or if its text suggests that something else covers that color. */
+export function backgroundBehind(element: HTMLElement): string | null {
+  const styles = stylesAround(element)
+  const color = styles.map(({ backgroundColor }) => backgroundColor).find(color => themeOfBackground(color) !== null)
+  return color !== undefined && themeOfBackground(color) === shownTheme(styles) ? color : null
+}
+
+const stylesAround = (element: HTMLElement): CSSStyleDeclaration[] =>
+  ancestorsOf(element)
+    .slice(1)
+    .map(ancestor => getComputedStyle(ancestor))
+
+/** Null if the background is mostly transparent. */
+function themeOfBackground(color: string): Theme | null {
+  const { lightness, alpha } = parseColor(color)
+  if (alpha <= 0.5) return null
+  return lightness < 0.5 ? 'dark' : 'light'
 }
 
 function declaredTheme(colorScheme: string): Theme | null {
@@ -26,8 +43,8 @@ function declaredTheme(colorScheme: string): Theme | null {
  */
 function shownTheme(styles: readonly CSSStyleDeclaration[]): Theme | null {
   for (const [index, { backgroundColor, color }] of styles.entries()) {
-    const background = parseColor(backgroundColor)
-    if (background.alpha > 0.5) return background.lightness < 0.5 ? 'dark' : 'light'
+    const theme = themeOfBackground(backgroundColor)
+    if (theme !== null) return theme
     if (color === styles[index + 1]?.color) continue
     const { lightness } = parseColor(color)
     if (lightness > 0.7) return 'dark'
