@@ -17,9 +17,9 @@ export const narrowHeights = {
 
 /** The height of a compact activity's diagram in em, in a wide and in a narrow column. */
 export const figureHeights = {
-  'swarm-gossip': [22, 17],
+  'swarm-gossip': [23, 21],
 
-  'swarm-dht': [22, 17],
+  'swarm-dht': [28, 26],
 
   'swarm-document': [25, 20],
 

@@ -11,6 +11,10 @@ export const bitWidth = 7.9
 const margin = 12
 /** The asker's contacts, two hops and a check. */
 const legendLinesMax = 4
+/** In rows, the names start no farther left than this, which leaves room for the tree. */
+const nameStartMin = 76
+/** What a disc and the ring around it add to the width of a name. */
+const discPadding = 24
 
 /** How much room the named peers' labels need. */
 export interface LabelWidths {
@@ -44,6 +48,8 @@ export interface ColumnLayout extends SharedLayout {
 
 export interface RowLayout extends SharedLayout {
   readonly type: 'rows'
+  /** Whether each name has a line of its own, above the ID and the distance. */
+  readonly hasNameLine: boolean
   /** Where the cells of a row start. */
   readonly cells: { readonly name: number; readonly bits: number; readonly distance: number; readonly tag: number }
 }
@@ -65,9 +71,15 @@ function inColumns(
   columnWidth: number,
   { width, height }: Size,
 ): ColumnLayout {
-  const spacing = spread(peers, named, margin, width - margin, peers.length > named.length ? columnWidth : 150)
-  const hasNameLine = widths.name > nameWidthMax + 1
-  const radius = hasNameLine ? 16 : 20
+  const spacing = spread(
+    peers,
+    named,
+    margin,
+    width - margin,
+    Math.max(columnWidth, peers.length > named.length ? 0 : 150),
+  )
+  const hasNameLine = widths.name > Math.max(nameWidthMax + 1, spacing.pitch - discPadding)
+  const radius = hasNameLine ? 8 : 20
   const legend = {
     x: Math.max(margin + 4, width / 2 - 150),
     y: height - legendLinesMax * legendLineHeight - 6,
@@ -85,25 +97,33 @@ function inRows(
   widths: LabelWidths,
   { width, height }: Size,
 ): RowLayout {
-  const top = 28
-  const dotsHeight = peers.length > named.length ? 70 : 0
-  const spareLines = Math.floor((height - top - 6 - dotsHeight - 26 * named.length) / legendLineHeight)
-  const lineCount = Math.max(1, Math.min(legendLinesMax, spareLines))
-  const legend = { x: margin, y: height - lineCount * legendLineHeight - 3, lineCount }
-  const pitchMax = dotsHeight === 0 ? 64 : Math.min(28, (legend.y - top - dotsHeight) / named.length)
-  const spacing = spread(peers, named, top, legend.y - 2, pitchMax)
   const gap = width < 600 ? 8 : 20
-  const arcs = width - (width < 600 ? 56 : 110)
+  const arcs = width - (width < 340 ? 44 : width < 600 ? 56 : 110)
   const tag = arcs - (width < 400 ? 20 : 62)
   const distance = tag - gap - Math.max(16, widths.distance)
   const bits = distance - Math.max(gap, 11) - widths.bits
   // A tall row has a bold name above a note. Without a note, an arrow can precede the name.
-  const nameWidths = spacing.pitch >= 26 ? [1.12 * widths.name + 14, widths.note] : [widths.name + 14]
-  const name = bits - gap - Math.max(44, ...nameWidths)
+  const boldNameWidth = 1.12 * widths.name + 14
+  const isNarrow = bits - gap - boldNameWidth < nameStartMin
+  const top = 28
+  const dotsHeight = peers.length > named.length ? 70 : 0
+  const spareLines = Math.floor(
+    (height - top - 6 - dotsHeight - (isNarrow ? 30 : 26) * named.length) / legendLineHeight,
+  )
+  const lineCount = Math.max(1, Math.min(legendLinesMax, spareLines))
+  const legend = { x: margin, y: height - lineCount * legendLineHeight - 3, lineCount }
+  const pitchMax = dotsHeight === 0 ? 64 : Math.min(28, (legend.y - top - dotsHeight) / named.length)
+  const spacing = spread(peers, named, top, legend.y - 2, pitchMax)
+  const hasNameLine = isNarrow && spacing.pitch >= 28
+  const nameWidths = spacing.pitch >= 26 ? [boldNameWidth, widths.note] : [widths.name + 14]
+  const wanted = hasNameLine
+    ? Math.min(bits - 1.1 * widths.note, tag - widths.name)
+    : bits - gap - Math.max(44, ...nameWidths)
+  const name = Math.max(nameStartMin, wanted)
   const along = { root: margin + 6, leaves: name - 16, arcs, end: width - margin }
   const cells = { name, bits, distance, tag }
   const radius = Math.min(8, spacing.pitch / 2 - 2.5)
-  return { type: 'rows', ...spacing, radius, cells, along, legend, point: (y, x) => ({ x, y }) }
+  return { type: 'rows', ...spacing, radius, hasNameLine, cells, along, legend, point: (y, x) => ({ x, y }) }
 }
 
 /** Gives each named peer up to `pitchMax`, and shares the rest among the dots. */

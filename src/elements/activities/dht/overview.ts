@@ -66,13 +66,10 @@ function labelWidthsOf(view: View): LabelWidths {
     Math.max(0, ...story.named.map(peer => [...textOf(peer)].length))
   const bitCount = story.ids.of(story.key).length
   const farthest = String(2 ** bitCount - 1)
+  const nameLength = longest(peer => peers.nameOf(peer))
+  const isCrowd = peers.members.length > story.named.length
   return {
-    name:
-      7.5 *
-      Math.min(
-        12,
-        longest(peer => peers.nameOf(peer)),
-      ),
+    name: 7.5 * (isCrowd ? Math.min(12, nameLength) : nameLength),
     note: 5.6 * longest(peer => noteOf(peer, view)),
     bits: bitWidth * bitCount,
     distance: bitWidth * farthest.length,
@@ -105,7 +102,7 @@ function renderKnownPeer(peer: PeerId, options: PeerOptions, view: View): SVGTem
   })
   const { x, y, radius } = options
   const gap = radius < 9 ? 3.5 : 5
-  const halfWidth = discHalfWidthOf(peers.nameOf(peer), radius) + gap
+  const halfWidth = discHalfWidthOf(peers.nameOf(peer), radius, options.nameWidth) + gap
   const ring = svg`<rect class="contact ${askerHueOf(view)}" x=${x - halfWidth} y=${y - radius - gap} width=${2 * halfWidth} height=${2 * (radius + gap)} rx=${radius + gap}></rect>`
   return svg`${type === 'contact' ? ring : nothing}${disc}`
 }
@@ -217,7 +214,7 @@ function renderDisc(peer: PeerId, layout: Layout, view: View): SVGTemplateResult
     acquaintanceText(peer, view),
   ]
   const place = layout.point(layout.positions.get(peer)!, layout.along.leaves)
-  return renderKnownPeer(peer, { ...place, radius: layout.radius, notes }, view)
+  return renderKnownPeer(peer, { ...place, radius: layout.radius, nameWidth: layout.pitch, notes }, view)
 }
 
 /** The bits that the ID shares with the key's hash are bold. */
@@ -244,7 +241,7 @@ function renderColumn(peer: PeerId, layout: ColumnLayout, view: View): SVGTempla
   const distance = story.ids.distance(peer, story.key)
   const isKnown = acquaintanceAt(story, view.position, peer)?.type !== 'unknown'
   return svg`${renderDisc(peer, layout, view)}<g aria-hidden="true">
-    ${renderTag(peer, { x, y: along.leaves - radius - 7 }, Math.min(90, pitch - 6), view)}
+    ${renderTag(peer, { x, y: along.leaves - radius - (hasNameLine ? 13 : 7) }, Math.min(90, pitch - 6), view)}
     ${hasNameLine ? svg`<text class="strong" x=${x} y=${lineY(-1)}>${fitText(peers.nameOf(peer), pitch)}</text>` : nothing}
     <text class="mono" x=${x} y=${lineY(0)}>${renderBits(peer, story)}</text>
     <text class=${story.closest.includes(peer) ? 'strong' : 'quiet'} x=${x} y=${lineY(1)}>${t('distance {distance}', { distance })}</text>
@@ -255,19 +252,24 @@ function renderColumn(peer: PeerId, layout: ColumnLayout, view: View): SVGTempla
 
 function renderRow(peer: PeerId, layout: RowLayout, view: View): SVGTemplateResult {
   const { peers, story } = view
-  const { positions, along, pitch, cells } = layout
+  const { positions, along, pitch, cells, hasNameLine } = layout
   const y = positions.get(peer)!
-  const note = pitch >= 26 ? noteOf(peer, view) : ''
+  const note = pitch >= 26 ? fitText(noteOf(peer, view), 1.33 * (cells.bits - cells.name)) : ''
+  const nameY = y + (hasNameLine ? -2.5 : note === '' ? 4.5 : -1)
+  const idY = y + (hasNameLine ? 11.5 : 4.5)
   const isElsewhere = ['tab', 'device'].includes(peers.get(peer)?.place ?? '')
-  const name = fitText(`${isElsewhere && note === '' ? '↗' : ''}${peers.nameOf(peer)}`, cells.bits - cells.name)
+  const name = fitText(
+    `${isElsewhere && note === '' ? '↗' : ''}${peers.nameOf(peer)}`,
+    (hasNameLine ? cells.tag : cells.bits - 6) - cells.name,
+  )
   const bandHeight = Math.min(pitch - 2, 32)
   const tagWidth = along.arcs - cells.tag - 4
   return svg`${replicaOf(peer, view) === 'current' ? svg`<rect class="good" x=${cells.name - 4} y=${y - bandHeight / 2} width=${along.arcs - cells.name + 2} height=${bandHeight} rx="6"></rect>` : nothing}
     ${renderDisc(peer, layout, view)}<g aria-hidden="true">
-    <text class="start ${pitch >= 26 ? 'strong' : ''} ${peers.get(peer)?.isOnline ? '' : 'away'}" x=${cells.name} y=${y + (note === '' ? 4.5 : -1)}>${name}</text>
+    <text class="start ${pitch >= 26 ? 'strong' : ''} ${peers.get(peer)?.isOnline ? '' : 'away'}" x=${cells.name} y=${nameY}>${name}</text>
     <text class="start note quiet" x=${cells.name} y=${y + 11}>${note}</text>
-    <text class="start mono" x=${cells.bits} y=${y + 4.5}>${renderBits(peer, story)}</text>
-    <text class="start ${story.closest.includes(peer) ? 'strong' : 'quiet'}" x=${cells.distance} y=${y + 4.5}>${story.ids.distance(peer, story.key)}</text>
+    <text class="start mono" x=${cells.bits} y=${idY}>${renderBits(peer, story)}</text>
+    <text class="start ${story.closest.includes(peer) ? 'strong' : 'quiet'}" x=${cells.distance} y=${idY}>${story.ids.distance(peer, story.key)}</text>
     ${renderTag(peer, { x: cells.tag + tagWidth / 2 - 1, y }, tagWidth, view)}
   </g>`
 }

@@ -2,10 +2,11 @@
 // the same in every tab, and does not change when the peer restarts or when others come and go.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { fitText } from '../../../services/activities/fit-text.ts'
 import type { PeerDirectory } from '../../../services/activities/scene.ts'
 import type { SwarmMember } from '../../../services/page/swarm-members.ts'
 import type { Size } from '../frame/content.ts'
-import { discHalfWidthOf, type PeerOptions, type Point } from '../frame/drawing.ts'
+import { discHalfWidthOf, nameWidthMax, type PeerOptions, type Point } from '../frame/drawing.ts'
 
 const axes = [
   { x: -1, y: 0 },
@@ -26,8 +27,11 @@ const seats = [...largeRing.keys()]
 
 /** The space between a disc and a line. */
 const clearance = 4
+/** The space between two discs that have grown toward each other. */
+const arrowLengthMin = 28
 
 export interface Place extends PeerOptions {
+  readonly nameWidth: number
   readonly halfWidth: number
 }
 
@@ -53,8 +57,17 @@ function seatsOf(members: readonly SwarmMember[]): Map<PeerId, number> {
   return taken
 }
 
-export function placePeers(peers: PeerDirectory, { width, height }: Size): Map<PeerId, Place> {
+/** Peers sit on a ring, unless two columns show more of their names. */
+export function placePeers(peers: PeerDirectory, size: Size): Map<PeerId, Place> {
   const taken = seatsOf(peers.members)
+  const ring = withNames(onRing(taken, size), peers, size)
+  const columns = withNames(inColumns(taken, size), peers, size)
+  const lettersIn = (places: ReadonlyMap<PeerId, Place>) =>
+    [...places].map(([id, { nameWidth }]) => fitText(peers.nameOf(id), nameWidth).replace('…', '')).join('').length
+  return lettersIn(columns) > lettersIn(ring) ? columns : ring
+}
+
+function onRing(taken: ReadonlyMap<PeerId, number>, { width, height }: Size): Map<PeerId, PeerOptions> {
   const lastSeat = Math.max(0, ...taken.values())
   const isLarge = lastSeat >= smallRing.length
   const isShort = height < 300
@@ -64,20 +77,68 @@ export function placePeers(peers: PeerDirectory, { width, height }: Size): Map<P
   const isCompact = isShort || isLarge
   const radiusX = Math.min(width / 2 - 44, 280)
   const radiusY = height / 2 - radiusMax - 6 - notesMax * (isCompact ? 13 : 16)
-  const places = new Map<PeerId, Place>()
+  const places = new Map<PeerId, PeerOptions>()
   for (const [id, seat] of taken) {
     const { x, y } = (isLarge ? largeRing : smallRing)[seat] ?? { x: 0, y: 0 }
     places.set(id, {
       x: width / 2 + x * radiusX,
       y: height / 2 + y * radiusY,
       radius,
-      halfWidth: discHalfWidthOf(peers.nameOf(id), radius),
       notesAt: y < 0 ? 'above' : 'below',
       notesMax,
       isCompact,
     })
   }
   return places
+}
+
+/** The columns bulge like the sides of a ring, so that an arrow within a column can pass the peers in between. */
+function inColumns(taken: ReadonlyMap<PeerId, number>, { width, height }: Size): Map<PeerId, PeerOptions> {
+  const rowCount = Math.ceil((Math.max(0, ...taken.values()) + 1) / 2)
+  const pitch = height / rowCount
+  const radius = Math.max(9, Math.min(15, pitch / 2 - 11))
+  const radiusX = Math.min(width / 2 - 44, 280)
+  const places = new Map<PeerId, PeerOptions>()
+  for (const [id, seat] of taken) {
+    const y = (Math.floor(seat / 2) + 0.5) * pitch
+    const bulge = 1 - 0.4 * ((2 * y) / height - 1) ** 2
+    const notesAt = y < height / 2 ? 'above' : 'below'
+    places.set(id, {
+      x: width / 2 + (seat % 2 === 0 ? -1 : 1) * bulge * radiusX,
+      y: y + (notesAt === 'above' ? 6 : -6),
+      radius,
+      notesAt,
+      notesMax: pitch < 80 ? 1 : 2,
+      isCompact: true,
+    })
+  }
+  return places
+}
+
+/** Widens each disc for its name, up to halfway to the peers beside it. A disc at the edge grows inward. */
+function withNames(
+  places: ReadonlyMap<PeerId, PeerOptions>,
+  peers: PeerDirectory,
+  { width }: Size,
+): Map<PeerId, Place> {
+  const named = new Map<PeerId, Place>()
+  for (const [id, place] of places) {
+    const { x, y, radius } = place
+    const isBeside = (other: PeerOptions) => other !== place && Math.abs(other.y - y) < 2 * radius + 8
+    const borders = [...places.values()].filter(isBeside).map(other => (other.x + x) / 2)
+    const left = Math.max(clearance, ...borders.filter(border => border < x).map(border => border + arrowLengthMin / 2))
+    const right = Math.min(
+      width - clearance,
+      ...borders.filter(border => border > x).map(border => border - arrowLengthMin / 2),
+    )
+    const name = peers.nameOf(id)
+    const nameWidth = Math.max(nameWidthMax, right - left - 10)
+    const halfWidth = discHalfWidthOf(name, radius, nameWidth)
+    const isWidened = halfWidth > discHalfWidthOf(name, radius)
+    const fittedX = isWidened ? Math.max(left + halfWidth, Math.min(right - halfWidth, x)) : x
+    named.set(id, { ...place, x: fittedX, nameWidth, halfWidth })
+  }
+  return named
 }
 
 const touches = ({ x, y, radius, halfWidth }: Place, point: Point): boolean =>

@@ -17,6 +17,7 @@ import { placePeers, pointOnCurve, type Route, routeBetween } from './layout.ts'
 /** With more peers, a line between every two of them would hide the arrows. */
 const linkedPeersMax = 6
 const legendHeight = 24
+const rumorHeight = 24
 
 export const gossipOverviewStyles = css`
   .drawing .link { opacity: 0.6; }
@@ -39,10 +40,19 @@ export function renderGossipOverview(
   size: Size,
 ): TemplateResult {
   const picture = { ...scene, ...moment }
-  const area = { width: size.width, height: size.height - legendHeight }
+  // A figure has no card that would show the rumor.
+  const top = scene.isFigure ? rumorHeight : 0
+  const area = { width: size.width, height: size.height - top - legendHeight }
   const isNamed = scene.peers.members.length <= namedPeersMax
-  const body = svg`${isNamed ? renderRing(picture, area) : renderHops(picture, area)}${renderLegend(picture, size, isNamed)}`
+  const body = svg`${scene.isFigure ? renderRumor(picture, size) : nothing}
+    <g transform="translate(0 ${top})">${isNamed ? renderRing(picture, area) : renderHops(picture, area)}</g>
+    ${renderLegend(picture, size, isNamed)}`
   return renderDrawing(size, scene.t('How the rumor spread'), body)
+}
+
+function renderRumor({ spread }: Picture, { width }: Size): unknown {
+  if (spread === null) return nothing
+  return svg`<text class="heading" x=${width / 2} y="17">“${fitText(spread.text, 0.88 * (width - 24))}”</text>`
 }
 
 /** Peers that the first wave missed come last, so a repair moves no dot. */

@@ -4,7 +4,19 @@ import { type CSSResult, render } from 'lit'
 import { onTestFinished } from 'vitest'
 import type { Size } from '../../../../src/elements/activities/frame/content.ts'
 import { frameStyles } from '../../../../src/elements/activities/frame/styles.ts'
+import { figureHeights } from '../../../../src/elements/reserved-space.ts'
 import { baseStyles } from '../../../../src/elements/shared/base-styles.ts'
+
+export const gardens =
+  'Kew,Wisley,Eden Project,Hidcote,Sissinghurst,Stourhead,Bodnant,Great Dixter,Nymans,Rousham,Levens Hall,Stowe'.split(
+    ',',
+  )
+
+/** The default size of a compact figure's drawing in a column of this width. */
+export function figureSize(tag: keyof typeof figureHeights, width: number): Size {
+  const [wide, narrow] = figureHeights[tag]
+  return { width, height: 16 * (width < 600 ? narrow : wide) }
+}
 
 export function mountDrawing(drawing: unknown, size: Size, styles: readonly CSSResult[]): ShadowRoot {
   const host = document.body.appendChild(document.createElement('div'))

@@ -6,7 +6,7 @@ import { dhtStyles } from '../../../../../src/elements/activities/dht/styles.ts'
 import type { Size } from '../../../../../src/elements/activities/frame/content.ts'
 import { lookupAmong } from '../../../services/activities/dht/lookups.ts'
 import { snapshotOf } from '../../../services/activities/scenes.ts'
-import { illegibleLabelsIn, mountDrawing } from '../drawings.ts'
+import { figureSize, gardens, illegibleLabelsIn, mountDrawing } from '../drawings.ts'
 
 const draw = ({ scene, story }: ReturnType<typeof lookupAmong>, size: Size, position = story.steps.length) =>
   mountDrawing(renderDhtOverview(snapshotOf(scene, story, position), size), size, dhtStyles)
@@ -48,5 +48,19 @@ it.for(sizes.flatMap(size => [5, 8, 12, 40].map(count => ({ ...size, count }))))
       expect(picture.querySelectorAll('.replica')).toHaveLength(2)
       expect(illegibleLabelsIn(picture), `swarm ${swarm}`).toEqual([])
     }
+  },
+)
+
+it.for([282, 358, 680, 860].flatMap(width => [3, 5, 8, 12].map(count => ({ width, count }))))(
+  'has room for the tree and for $count whole names in a figure that is $width px wide',
+  ({ width, count }) => {
+    const picture = draw(lookupAmong(count, 0, gardens), figureSize('swarm-dht', width))
+    expect(illegibleLabelsIn(picture)).toEqual([])
+    const labels = [...picture.querySelectorAll('text')].map(({ textContent }) => textContent)
+    expect(labels).toEqual(expect.arrayContaining(gardens.slice(0, count)))
+    const tree = picture.querySelector<SVGPathElement>('.branches')!.getBBox()
+    expect(tree.x).toBeGreaterThan(8)
+    expect(tree.width).toBeGreaterThan(40)
+    expect(tree.height).toBeGreaterThan(100)
   },
 )

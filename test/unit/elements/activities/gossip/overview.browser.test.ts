@@ -10,7 +10,7 @@ import { traceSpread } from '../../../../../src/services/activities/gossip/sprea
 import type { SwarmMember } from '../../../../../src/services/page/swarm-members.ts'
 import { copy } from '../../../services/activities/gossip/copies.ts'
 import { sceneOf, snapshotOf } from '../../../services/activities/scenes.ts'
-import { illegibleLabelsIn, mountDrawing } from '../drawings.ts'
+import { figureSize, gardens, illegibleLabelsIn, mountDrawing } from '../drawings.ts'
 
 const laptop = { width: 690, height: 414 }
 const phone = { width: 356, height: 260 }
@@ -21,12 +21,13 @@ function overviewOf(
   position: number,
   size = laptop,
   changes?: (id: PeerId) => Partial<SwarmMember>,
+  isFigure = false,
 ) {
   const reportOf = (index: number): GossipReport => {
     const copies = index === 0 ? [copy(null, 0), copy(ids[1] ?? '', 2)] : [copy(ids[(index - 1) >> 1] ?? '', index)]
     return { newest: { id: '1', text: 'Hi', copies }, mesh: null }
   }
-  const scene = sceneOf(new Map(ids.map((id, index) => [id, reportOf(index)])), changes)
+  const scene = { ...sceneOf(new Map(ids.map((id, index) => [id, reportOf(index)])), changes), isFigure }
   return renderGossipOverview(snapshotOf(scene, pictureAt(scene, traceSpread(scene), position)), size)
 }
 
@@ -99,3 +100,17 @@ it.for([13, 40, 300])('groups %i peers by hop, inside a phone’s overview', cou
   const places = [...picture.querySelectorAll<SVGGElement>('.member')].map(dot => dot.transform.baseVal[0]!.matrix)
   expect(places.filter(({ e: x, f: y }) => x > 0 && x < 356 && y > 0 && y < 260)).toHaveLength(count)
 })
+
+it.for([282, 358, 680, 860].flatMap(width => [3, 7, 12].map(count => ({ width, count }))))(
+  'shows the rumor and $count whole names in a figure that is $width px wide',
+  ({ width, count }) => {
+    const ids = memberIds(count)
+    const size = figureSize('swarm-gossip', width)
+    const overview = overviewOf(ids, Infinity, size, id => ({ name: gardens[ids.indexOf(id)]! }), true)
+    const picture = mountDrawing(overview, size, [gossipOverviewStyles])
+    expect(illegibleLabelsIn(picture)).toEqual([])
+    expect(picture.querySelector('.heading')?.textContent).toBe('“Hi”')
+    const names = [...picture.querySelectorAll('.inside')].map(({ textContent }) => textContent)
+    expect(names).toEqual(gardens.slice(0, count))
+  },
+)

@@ -5,7 +5,8 @@ import { byDistance, type DhtOperation, type DhtReport } from '../../../../../sr
 import { storyOf } from '../../../../../src/services/activities/dht/story.ts'
 import { sceneOf } from '../scenes.ts'
 
-export function lookupAmong(count: number, swarm = 0) {
+/** With `names`, all the peers are on the page, as they are in a figure. */
+export function lookupAmong(count: number, swarm = 0, names: readonly string[] = []) {
   const ids = Array.from({ length: count }, (_, index) => peerId(`s${swarm}p${index}`))
   const sorted = byDistance(ids, 'exam')
   const [first, second, third] = sorted as [PeerId, PeerId, PeerId]
@@ -37,6 +38,8 @@ export function lookupAmong(count: number, swarm = 0) {
     new Map(ids.map(id => [id, reportOf(id)])),
     id => {
       const index = ids.indexOf(id)
+      const name = names[index]
+      if (name !== undefined) return { name, place: 'page' }
       return { name: `Capybara ${10 + index}`, ...(index % 3 === 2 && { place: 'device' }) }
     },
     { contacts: [], replicas: [], operation: null },
