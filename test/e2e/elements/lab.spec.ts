@@ -335,6 +335,19 @@ test('a link in the text seeks to its moment on every click, and an invalid one 
   await expect(current).toContainText('Timeout')
 })
 
+test('a diagram that grows in an article’s column pushes the caption down', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 1000 })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft&scenario=split-vote`)
+  const lab = page.locator('swarm-lab')
+  await lab.evaluate(element => void (element.style.inlineSize = '754px'))
+  await expect(lab.locator('swarm-diagram')).toHaveAttribute('style', /min-block-size/)
+  await lab.getByRole('button', { name: 'Next' }).click()
+  await expect(lab.locator('.tally')).toHaveCount(4)
+  const tallies = (await lab.locator('.quorum').boundingBox())!
+  const caption = (await lab.locator('.stage > .caption').boundingBox())!
+  expect(caption.y).toBeGreaterThanOrEqual(tallies.y + tallies.height)
+})
+
 test('side-by-side runs share one clock and one player', async ({ page }) => {
   await openLab(page, 'protocol=lost-writes&scenario=last-writer-wins&beside=siblings+observed-remove-set')
   const lab = page.locator('swarm-lab')
