@@ -25,7 +25,7 @@ export const figureHeights = {
 
   'swarm-proof-of-work': [22, 17],
 
-  'swarm-proof-of-stake': [22, 17],
+  'swarm-proof-of-stake': [20, 20],
 
   'swarm-vote': [22, 17],
 } as const

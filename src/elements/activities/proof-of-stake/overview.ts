@@ -17,7 +17,7 @@ import {
   slashingText,
   voteStep,
 } from '../../../services/activities/proof-of-stake/steps.ts'
-import { type CardContext, namedPeersMax } from '../../../services/activities/scene.ts'
+import { type CardContext, namedPeersMax, type Scene } from '../../../services/activities/scene.ts'
 import type { Size } from '../frame/content.ts'
 
 export const overviewStyles = css`
@@ -56,16 +56,23 @@ export const overviewStyles = css`
   .stake-steps.narrow { padding-inline: 0.7em; }
   .narrow .stake-step .headline { gap: 0.35em; font-size: 1.08em; }
   .narrow .bands { --inset: 0.3em; }
+  .stake-steps.bare { justify-content: space-between; padding: 0.3em 2px; }
+  .bare.narrow .tally { block-size: 2.7em; }
+  .bare.narrow .slot { block-size: 4em; }
   .stake-steps.short { font-size: calc(0.75 * var(--text)); line-height: 1.2; }
   .short .stake-step { gap: 0.2em; }
   .short .tally { block-size: 2.1em; margin-block: 0 1.4em; }
   .short .slot { block-size: 3em; }
 `
 
+const keyLinesMax = 4
+
 interface Context extends CardContext {
   readonly consensus: Consensus
   readonly width: number
   readonly isShort: boolean
+  /** The page around a figure explains it, which leaves room for every stake. */
+  readonly isFigure: boolean
 }
 
 const fits = (text: string, width: number): boolean => fitText(text, width) === text
@@ -75,10 +82,12 @@ const fitsInBold = (text: string, width: number): boolean => fits(text, 0.75 * w
 const bestFit = (width: number, ...texts: readonly string[]): string =>
   texts.find(text => fits(text, width)) ?? fitText(texts.at(-1) ?? '', width)
 
-export function renderOverview(consensus: Consensus, { t, peers }: CardContext, size: Size): TemplateResult {
+export function renderOverview(consensus: Consensus, scene: Scene<unknown>, size: Size): TemplateResult {
+  const { t, peers, isFigure = false } = scene
   const isNarrow = size.width < 600
-  const isShort = size.height < 370
-  const context = { t, peers, consensus, isShort, width: size.width - (isNarrow ? 18 : 36) }
+  const isShort = size.height < (isFigure ? 310 : 370)
+  const margins = isFigure ? 4 : isNarrow ? 18 : 36
+  const context = { t, peers, consensus, isShort, isFigure, width: size.width - margins }
   const { voters } = consensus
   const hasKey =
     voters.length <= namedPeersMax &&
@@ -88,10 +97,10 @@ export function renderOverview(consensus: Consensus, { t, peers }: CardContext, 
   const isRoomy = !isShort && !isNarrow
   const votes = html`${renderTally(context)}${hasKey ? renderKey(context) : nothing}
     ${slashing === '' ? nothing : html`<p class="slashing">${slashing}</p>`}`
-  return html`<ol class="stake-steps ${isNarrow ? 'narrow' : ''} ${isShort ? 'short' : ''}">
-    ${renderStep('proposal', proposalStep(consensus, context), !(isShort && isCrowded), nothing)}
-    ${renderStep('vote', voteStep(consensus, context), !isShort && !isCrowded, votes)}
-    ${renderStep('finality', finalityStep(consensus, context), isRoomy, renderBands(context))}
+  return html`<ol class="stake-steps ${isNarrow ? 'narrow' : ''} ${isShort ? 'short' : ''} ${isFigure ? 'bare' : ''}">
+    ${renderStep('proposal', proposalStep(consensus, context), !isFigure && !(isShort && isCrowded), nothing)}
+    ${renderStep('vote', voteStep(consensus, context), !isFigure && !isShort && !isCrowded, votes)}
+    ${renderStep('finality', finalityStep(consensus, context), !isFigure && isRoomy, renderBands(context))}
   </ol>`
 }
 
@@ -107,7 +116,7 @@ const widthOf = ({ stake }: Voter, { consensus, width }: Context): number =>
 
 /** Each validator's segment is as wide as its stake. The votes come first, so they either reach two thirds or fall short. */
 function renderTally(context: Context): TemplateResult {
-  const { t, peers, consensus, isShort } = context
+  const { t, peers, consensus, isShort, isFigure } = context
   const { voters, tally } = consensus
   const voted = tally?.voted ?? []
   const renderSegment = (voter: Voter) => {
@@ -125,8 +134,9 @@ function renderTally(context: Context): TemplateResult {
     const withNote = note === '' ? [] : [`${staked} · ${note}`, `${stake} · ${note}`]
     const detail = [...withNote, staked, String(stake)].find(text => fits(text, width))
     const isNamed = voters.length <= namedPeersMax && fitsInBold(name, width)
+    const hasDetail = isNamed ? !isShort : isFigure
     return html`<div class="voter ${peers.hueOf(peer)} ${hasVoted ? 'voted' : ''}" .style=${`flex: ${stake} 0 0`} role="img" aria-label=${label.join(', ')}>
-      ${isNamed ? html`<strong>${title}</strong>${isShort ? nothing : html`<span>${detail}</span>`}` : nothing}
+      ${isNamed ? html`<strong>${title}</strong>` : nothing}${hasDetail ? html`<span>${detail}</span>` : nothing}
     </div>`
   }
   return html`<div class="tally">
@@ -136,10 +146,11 @@ function renderTally(context: Context): TemplateResult {
 }
 
 /** Names the validators when their segments are too narrow for that. */
-function renderKey({ peers, consensus: { voters, tally } }: Context): TemplateResult {
+function renderKey({ peers, width, consensus: { voters, tally } }: Context): TemplateResult {
+  const namesPerLine = Math.ceil(voters.length / keyLinesMax)
   return html`<p class="voter-key" aria-hidden="true">${voters.map(
     voter =>
-      html`<span class=${tally?.voted.includes(voter) ? '' : 'silent'}><i class="dot ${peers.hueOf(voter.peer)}"></i> ${peers.nameOf(voter.peer)}</span>`,
+      html`<span class=${tally?.voted.includes(voter) ? '' : 'silent'}><i class="dot ${peers.hueOf(voter.peer)}"></i> ${fitText(peers.nameOf(voter.peer), width / namesPerLine - 12)}</span>`,
   )}</p>`
 }
 

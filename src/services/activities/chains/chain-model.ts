@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../../engine/trace/event.ts'
 import type { RoomCluster } from '../../cluster/cluster.ts'
 import { ownerOf } from '../../cluster/manifest.ts'
 import { joinOrCreateCluster } from '../../cluster/open-cluster.ts'
-import type { ClusterOptions, ClusterRoom } from '../../cluster/options.ts'
+import type { ClusterOptions, ClusterRoom, RunSettings } from '../../cluster/options.ts'
 import type { ActivityModel, ModelOptions } from '../activity-model.ts'
 
 /** Proof of stake supports no more validators. Further peers join like latecomers, whose number is not limited. */
@@ -49,11 +49,12 @@ export type Step<V extends ProtocolSchema> = Extract<TraceEvent<V>, { type: 'ste
 export function openChainCluster<V extends ProtocolSchema, Node>(
   protocol: Protocol<V, Node>,
   { room, storage, signal, discoveryMs, isExpected, foundersMax = genesisNodesMax }: ChainOptions,
+  overrides: Partial<ClusterOptions<V, Node>> & RunSettings = {},
 ): Promise<RoomCluster<V, Node>> {
   const name = `widget ${protocol.name}`
   const nodes = (participantCount: number) => Math.min(participantCount, foundersMax)
   const options = { ...(storage && { storage }), signal, discoveryMs, isExpected }
-  return joinOrCreateCluster(room, { ...options, name, protocol, isOpen: true, nodes })
+  return joinOrCreateCluster(room, { ...options, name, protocol, isOpen: true, nodes, ...overrides })
 }
 
 /**

@@ -3,6 +3,8 @@
 
 import { type PeerId, peerId } from '../../../engine/core/ids.ts'
 import type { Request } from '../../../engine/core/protocol.ts'
+import type { Outcome } from '../../../engine/core/request-outcome.ts'
+import { record } from '../../../engine/core/schema.ts'
 import {
   activeStakes,
   type ConsensusParameters,
@@ -16,13 +18,29 @@ import { proofOfStake } from '../../../protocols/proof-of-stake/protocol.ts'
 import type { ProofOfStake } from '../../../protocols/proof-of-stake/schemas.ts'
 import { wallet } from '../../../protocols/proof-of-stake/wallet.ts'
 import type { RoomCluster } from '../../cluster/cluster.ts'
+import type { RunSettings } from '../../cluster/options.ts'
 import { validatorOptions } from '../../node/protocol-options.ts'
+import { proofOfStakeActivity } from '../proof-of-stake/definition.ts'
 import { ChainModel, type ChainOptions, openChainCluster, type Spending, type Step } from './chain-model.ts'
 import { type Slashing, type StakeReport, stakeReport, viewOfChain } from './stake-report.ts'
 import { canAdvanceSlots } from './voter-stakes.ts'
 
-const protocol = proofOfStake(validatorOptions)
-const { parameters } = protocol.options as { readonly parameters: ConsensusParameters }
+const defaultProtocol = proofOfStake(validatorOptions)
+const { settings } = proofOfStakeActivity
+const chainConfig = record({ stakes: settings.stakes.schema, pace: settings.pace.schema, leak: settings.leak.schema })
+
+/** Every node follows the settings of the peer that started the chain. Throws if they are invalid. */
+function protocolFor(config: string, nodeCount: number): typeof defaultProtocol {
+  if (config === '') return defaultProtocol
+  const { stakes, pace, leak } = chainConfig.check(JSON.parse(config), 'config')
+  const initialStakes = Array.from({ length: nodeCount }, (_, index) => stakes[index] ?? 0)
+  return proofOfStake({
+    ...validatorOptions,
+    slotMs: pace,
+    leakAfterEpochs: leak,
+    ...(stakes.length > 0 && { initialStakes }),
+  })
+}
 
 /** The block that an equivocating validator's second vote is for. It does not have to exist. */
 const conflictingHead = 'f'.repeat(64)
@@ -61,13 +79,21 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
   #report: StakeReport | null = null
   /** Null once that time has passed, or every validator has been reachable. */
   #connectingUntilMs: number | null = performance.now() + connectingMs
+  readonly #genesis: () => RunSettings
 
-  static async open(options: ChainOptions): Promise<ValidatorModel> {
-    return new ValidatorModel(await openChainCluster(protocol, options), options)
+  /** `genesis` describes the chain that this peer would start now. */
+  static async open(options: ChainOptions, genesis = (): RunSettings => ({})): Promise<ValidatorModel> {
+    const cluster = await openChainCluster(defaultProtocol, options, { protocol: protocolFor, ...genesis() })
+    return new ValidatorModel(cluster, options, genesis)
   }
 
-  private constructor(cluster: RoomCluster<ProofOfStake, ProofOfStakeNode>, options: ChainOptions) {
+  private constructor(
+    cluster: RoomCluster<ProofOfStake, ProofOfStakeNode>,
+    options: ChainOptions,
+    genesis: () => RunSettings,
+  ) {
     super(cluster, options)
+    this.#genesis = genesis
     cluster.on('run', () => {
       this.isEquivocating = false
       this.refusal = this.#statusBeforeRequest = this.#report = null
@@ -94,6 +120,7 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     const peerOf = (name: string) => this.peerOf(name) ?? unknownPeer
     const slashings = [...this.#slashings].map(([name, slashing]) => ({ ...slashing, peer: peerOf(name) }))
     const reachableNodes = this.#reachableNodes
+    const parameters = this.#parameters
     const context = { id: cluster.manifest.id, self: cluster.ownNode!, parameters, reachableNodes, peerOf, slashings }
     return (this.#report = { chain: viewOfChain(node, context), balance: this.balance })
   }
@@ -136,19 +163,23 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     return this.mayLeave && this.#reachableNodes.size > 1
   }
 
-  /** Resolves once the deposit is final or has failed. */
-  stake(amount: number): Promise<void> {
+  /** Resolves once the deposit is final or has failed. The outcome is null if no request was made. */
+  stake(amount: number): Promise<Outcome | null> {
     return this.#changeStake({ type: 'deposit', amount }, amount)
   }
 
   /** The stake stays locked for a while, during which the validator can still be slashed. */
-  async unstake(): Promise<void> {
-    if (this.mayLeave) await this.#changeStake({ type: 'exit' }, 0)
+  async unstake(): Promise<Outcome | null> {
+    return this.mayLeave ? await this.#changeStake({ type: 'exit' }, 0) : null
   }
 
   /** Makes the node Byzantine: it sends its next vote twice, for different blocks, and signs both copies. */
   equivocate(): void {
     if (this.mayEquivocate) this.#setEquivocating(true)
+  }
+
+  override restart(): Promise<void> {
+    return this.cluster.restart(this.#genesis())
   }
 
   /** Blocks and votes change what is shown, even when the node saves and emits nothing. */
@@ -163,6 +194,10 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     return true
   }
 
+  get #parameters(): ConsensusParameters {
+    return (this.cluster.protocol.options as { readonly parameters: ConsensusParameters }).parameters
+  }
+
   get #reachableNodes(): ReadonlySet<string> {
     return new Set(this.cluster.nodes.filter(({ isReachable }) => isReachable).map(({ id }) => id))
   }
@@ -171,7 +206,7 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     const { node } = this
     if (node === undefined || this.#connectingUntilMs === null) return
     const reachable = this.#reachableNodes
-    const isConnected = activeStakes(stateOf(node), parameters).every(([name]) => reachable.has(name))
+    const isConnected = activeStakes(stateOf(node), this.#parameters).every(([name]) => reachable.has(name))
     if (!isConnected && performance.now() < this.#connectingUntilMs) return
     this.#connectingUntilMs = null
     this.options.onChange()
@@ -190,6 +225,7 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     const state = stateOf(node)
     const validator = state.validators.get(name)
     const isCaught = node.votes.evidence.has(name)
+    const parameters = this.#parameters
     const stakes = activeStakes(state, parameters)
     const account = {
       peer: this.peerOf(name) ?? unknownPeer,
@@ -209,17 +245,18 @@ export class ValidatorModel extends ChainModel<ProofOfStake, ProofOfStakeNode, S
     return { ...account, status: 'active' }
   }
 
-  async #changeStake(request: Request<ProofOfStake>, amount: number): Promise<void> {
+  async #changeStake(request: Request<ProofOfStake>, amount: number): Promise<Outcome | null> {
     const { account, cluster } = this
-    if (account === null || this.isChangingStake) return
+    if (account === null || this.isChangingStake) return null
     this.#statusBeforeRequest = account.status
     this.refusal = null
     this.options.onChange()
     const outcome = await cluster.request(cluster.ownNode!, request)
-    if (this.#statusBeforeRequest !== account.status) return // A restart or a later request has superseded this one.
+    if (this.#statusBeforeRequest !== account.status) return outcome // A restart or a later request has superseded this one.
     this.#statusBeforeRequest = null
     if (outcome.type === 'refused') this.refusal = { reason: outcome.reason, amount, balance: account.balance }
     this.options.onChange()
+    return outcome
   }
 
   #setEquivocating(isEquivocating: boolean): void {

@@ -31,7 +31,7 @@ export function proposalStep(
     headline: isHalted ? t('Nobody can propose a block') : running,
     aside: next === null || isHalted ? '' : t('Next: {name}', { name: peers.nameOf(next) }),
     explanation: t(
-      'Every two seconds (a slot), a lottery picks one validator. The more coins it has locked up (its stake), the better its odds.',
+      'In each time slot, a lottery picks one validator. The more coins it has locked up (its stake), the better its odds.',
     ),
     isFailing: isHalted,
   }

@@ -146,13 +146,7 @@ export class ProofOfStakeTour extends ChainTour<ProofOfStakeSession> {
   }
 
   #cheat(peer: HostedPeer): Experiment {
-    const run = async (signal: AbortSignal) => {
-      await this.session.perform('equivocate', {}, peer.id)
-      await this.session.waitFor(
-        () => this.#consensus?.slashings.some(slashing => slashing.peer === peer.id) ?? false,
-        signal,
-      )
-    }
+    const run = () => this.session.perform('equivocate', {}, peer.id)
     return {
       label: this.t('Make {name} vote twice', { name: peer.name }),
       run: this.session.models.get(peer)?.mayEquivocate ? run : undefined,

@@ -16,7 +16,7 @@ function sectionsOf(chain: ChainView, ...offline: string[]) {
 it('says who proposed each recent block, who voted for it, and what is permanent', () => {
   const voters = chainWith(4).voters.map(voter => (voter.peer === 'n4' ? { ...voter, attestedSlots: [18] } : voter))
   const [proposal, vote, finality] = sectionsOf(chainWith(4, { voters }), 'n4')
-  expect(proposal?.text).toMatch(/^n1 proposed block 20\. Next: n2\. Every two seconds/)
+  expect(proposal?.text).toMatch(/^n1 proposed block 20\. Next: n2\. In each time slot/)
   expect(proposal?.table?.rows.slice(2)).toEqual([
     ['n3', '100', '25%', 'voting'],
     ['n4', '100', '25%', 'not voting'],
