@@ -94,11 +94,13 @@ export function renderOverview(consensus: Consensus, scene: Scene<unknown>, size
     !voters.every(voter => fitsInBold(peers.nameOf(voter.peer), widthOf(voter, context)))
   const slashing = slashingText(consensus, context)
   const isCrowded = hasKey || slashing !== ''
+  const proposal = proposalStep(consensus, context)
+  const hasRoomForNext = fits(`${proposal.headline} ${proposal.aside}`, context.width)
   const isRoomy = !isShort && !isNarrow
   const votes = html`${renderTally(context)}${hasKey ? renderKey(context) : nothing}
     ${slashing === '' ? nothing : html`<p class="slashing">${slashing}</p>`}`
   return html`<ol class="stake-steps ${isNarrow ? 'narrow' : ''} ${isShort ? 'short' : ''} ${isFigure ? 'bare' : ''}">
-    ${renderStep('proposal', proposalStep(consensus, context), !isFigure && !(isShort && isCrowded), nothing)}
+    ${renderStep('proposal', hasRoomForNext ? proposal : { ...proposal, aside: '' }, !isFigure && !(isShort && isCrowded), nothing)}
     ${renderStep('vote', voteStep(consensus, context), !isFigure && !isShort && !isCrowded, votes)}
     ${renderStep('finality', finalityStep(consensus, context), !isFigure && isRoomy, renderBands(context))}
   </ol>`
@@ -150,7 +152,7 @@ function renderKey({ peers, width, consensus: { voters, tally } }: Context): Tem
   const namesPerLine = Math.ceil(voters.length / keyLinesMax)
   return html`<p class="voter-key" aria-hidden="true">${voters.map(
     voter =>
-      html`<span class=${tally?.voted.includes(voter) ? '' : 'silent'}><i class="dot ${peers.hueOf(voter.peer)}"></i> ${fitText(peers.nameOf(voter.peer), width / namesPerLine - 12)}</span>`,
+      html`<span class=${tally?.voted.includes(voter) ? '' : 'silent'}><i class="dot ${peers.hueOf(voter.peer)}"></i> ${fitText(peers.nameOf(voter.peer), 1.15 * (width / namesPerLine - 18))}</span>`,
   )}</p>`
 }
 

@@ -3,7 +3,6 @@
 import { accepts } from '../../../engine/core/codec.ts'
 import { bool, intBetween, list, uint } from '../../../engine/core/schema.ts'
 import { msg } from '../../../engine/core/text.ts'
-import { validatorOptions } from '../../node/protocol-options.ts'
 import { chainActions, coins } from '../chains/definition.ts'
 import { defineActivity, peerName, SettingError } from '../definition.ts'
 
@@ -46,13 +45,13 @@ export const proofOfStakeActivity = defineActivity({
     },
     pace: {
       schema: intBetween(500, 4000),
-      default: validatorOptions.slotMs,
+      default: 2000,
       only: 'page',
       description: 'The length of a slot in milliseconds.',
     },
     leak: {
       schema: intBetween(5, 300),
-      default: validatorOptions.leakAfterEpochs,
+      default: 15,
       only: 'page',
       description: 'After this many slots without finality, the absent validators start to lose stake.',
     },

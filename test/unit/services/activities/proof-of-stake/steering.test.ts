@@ -6,6 +6,7 @@ import { expect, it } from 'vitest'
 import { parseSetting } from '../../../../../src/services/activities/definition.ts'
 import { proofOfStakeActivity } from '../../../../../src/services/activities/proof-of-stake/definition.ts'
 import { ProofOfStakeTour } from '../../../../../src/services/activities/proof-of-stake/tour.ts'
+import { validatorOptions } from '../../../../../src/services/node/protocol-options.ts'
 import { act, expectCaption, follow, swarmPages, until } from '../swarm-pages.ts'
 
 const openPage = swarmPages(proofOfStakeActivity, ProofOfStakeTour)
@@ -90,6 +91,11 @@ it('stores a bounded number of blocks, even through a stall that the leak has to
   await until(() => detailsOf('recovery').length > 0)
   await untilSlotsLater(60)
   expect(tour.session.actor.node?.tree.size).toBeLessThan(30)
+})
+
+it('defaults to the options that the sweep checks', () => {
+  const { pace, leak } = proofOfStakeActivity.settings
+  expect(validatorOptions).toMatchObject({ slotMs: pace.default, leakAfterEpochs: leak.default })
 })
 
 it.each(['40 30', '40, -1', '0, 0', '1.5', '40,', '1000001', '1,'.repeat(12) + 1])('rejects the stakes "%s"', text => {
