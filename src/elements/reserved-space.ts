@@ -23,7 +23,7 @@ export const figureHeights = {
 
   'swarm-document': [25, 20],
 
-  'swarm-proof-of-work': [22, 17],
+  'swarm-proof-of-work': [23, 20],
 
   'swarm-proof-of-stake': [20, 20],
 

@@ -140,7 +140,7 @@ function renderBalances(
       width >= 135 ? t('{coins, plural, one {# coin} other {# coins}}', { coins: balance }) : t.number(balance)
     const figures = svg`<tspan class="strong">${coins}</tspan>${lost === 0 ? nothing : svg` <tspan class="loss">−${lost}</tspan>`}`
     // A narrow column has no room for the coins next to the name, so they take the place of the note.
-    const isStacked = rows === 1 && width < 100
+    const isStacked = rows === 1 && width < (needsRoom ? 135 : 100)
     const nameWidth = isStacked ? width + gap : width - (coins.length + (lost === 0 ? 0 : 3)) * 8.5
     return svg`<g class="balance ${id === null ? 'hue-none' : peers.hueOf(id)}" role="img"
         aria-label=${label.filter(part => part !== '').join(', ')} transform="translate(${x} ${y})">

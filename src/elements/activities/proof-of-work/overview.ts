@@ -10,7 +10,7 @@ import { lossText, ownerName } from '../../../services/activities/proof-of-work/
 import type { CardContext } from '../../../services/activities/scene.ts'
 import type { Snapshot } from '../../../services/activities/session.ts'
 import type { Content, Size } from '../frame/content.ts'
-import { discHalfWidthOf, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
+import { discHalfWidthOf, nameWidthMax, type Point, renderDrawing, renderPeer } from '../frame/drawing.ts'
 import { ledgerHeightOf, ledgerStyles, paymentsText, renderDeliveries, renderLedger } from './ledger.ts'
 import { layOutTree, type PlacedBlock, type TreeLayout } from './tree-layout.ts'
 
@@ -49,14 +49,20 @@ export function renderOverview(
   if (tree === null) return nothing
   const { t } = scene
   const treeHeight = size.height - (hasLedger ? ledgerHeightOf(tree, size) : 0)
-  const discWidth = Math.max(...[...tree.reports.keys()].map(id => 2 * discHalfWidthOf(scene.peers.nameOf(id), 9)))
-  const layout = layOutTree(tree, { width: size.width, height: treeHeight }, discWidth)
+  // A figure's text refers to the peers by name, so it gives up older blocks to show all of them.
+  const discColumns = scene.isFigure ? Math.ceil(tree.reports.size / 4) : 0
+  const crowdWidthMax = size.width < 600 ? 140 : 236
+  const nameWidth = discColumns === 0 ? nameWidthMax : Math.max(nameWidthMax, crowdWidthMax / discColumns - 12)
+  const names = [...tree.reports.keys()].map(id => scene.peers.nameOf(id))
+  const discWidth = Math.max(...names.map(name => 2 * discHalfWidthOf(name, 9, nameWidth)))
+  const crowdWidth = Math.min(crowdWidthMax, discColumns * (discWidth + 1))
+  const layout = layOutTree(tree, { width: size.width, height: treeHeight }, discWidth, crowdWidth)
   const hasHint = select !== undefined && tree.rival === undefined && (tree.main.blocks[0]?.height ?? 0) > 0
   const hint = fitText(t('Select a block to inspect it or tamper with it.'), size.width * 1.15)
   return renderDrawing(
     size,
     t('The latest blocks, each peer’s tip, and the balances'),
-    svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, size.width, select)}</g>
+    svg`<g class=${layout.block.width < 110 ? 'narrow' : ''}>${renderTree(scene, tree, layout, { width: size.width, nameWidth }, select)}</g>
       ${hasHint && layout.elsewhere.length === 0 ? svg`<text class="quiet note" x=${size.width / 2} y="22">${hint}</text>` : nothing}
       ${hasLedger ? renderLedger(scene, tree, size) : renderDeliveries(scene, tree, layout.discs, 16, false)}`,
   )
@@ -68,7 +74,7 @@ function renderTree(
   scene: CardContext,
   tree: BlockTree,
   layout: TreeLayout,
-  width: number,
+  { width, nameWidth }: { readonly width: number; readonly nameWidth: number },
   select: OverviewOptions['select'],
 ): SVGTemplateResult {
   const { t, peers } = scene
@@ -81,7 +87,7 @@ function renderTree(
     const notes = [t('height {height}', { height: blocks[0]!.height }), ...(isMining ? [t('mining')] : [])]
     return svg`<g class="moving ${radius < 16 ? 'tiny' : ''}" .style=${moveTo(point)}>
       ${isMining ? svg`<circle class="mining-ring" r=${radius + 2.5}></circle>` : nothing}
-      ${renderPeer(peers, id, { x: 0, y: 0, radius, notes, notesAt: 'none' })}
+      ${renderPeer(peers, id, { x: 0, y: 0, radius, nameWidth, notes, notesAt: 'none' })}
     </g>`
   }
   const renderPartition = ({ x, y }: Point) => svg`<g class="partition">

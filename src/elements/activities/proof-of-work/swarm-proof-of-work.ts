@@ -60,7 +60,8 @@ export class SwarmProofOfWork extends ActivityElement<ProofOfWorkTour> {
   }
 
   protected renderOverview(view: View<ProofOfWorkTour>, size: Size): Content {
-    return renderOverview(view, size, { select: block => this.#inspect(view, block, size) })
+    // A figure has no panel to inspect a block in.
+    return renderOverview(view, size, this.compact ? {} : { select: block => this.#inspect(view, block, size) })
   }
 
   protected describe(view: View<ProofOfWorkTour>): readonly TextSection[] {

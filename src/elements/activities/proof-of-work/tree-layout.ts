@@ -44,19 +44,19 @@ export interface TreeLayout {
   readonly afterAbandoned: (Point & { readonly width: number }) | null
 }
 
-function measure({ width, height }: Size) {
+function measure({ width, height }: Size, crowdWidth: number) {
   const isWide = width >= 600
   const margin = isWide ? 20 : 8
   const gap = isWide ? 24 : width >= 420 ? 12 : 10
   const block = { width: isWide ? 110 : width >= 420 ? 96 : 86, height: height < 180 ? 52 : height < 220 ? 58 : 76 }
-  const crowdWidthMin = isWide ? 108 : 56
+  const crowdWidthMin = Math.max(crowdWidth, isWide ? 108 : 56)
   const columnCount = Math.max(2, Math.floor((width - margin - 4 - crowdWidthMin) / (block.width + gap)))
   return { margin, gap, block, columnCount, laneOffset: Math.min(76, (height - block.height) / 2 - 20) }
 }
 
-/** `discWidth` holds the longest name. */
-export function layOutTree(tree: BlockTree, size: Size, discWidth = 0): TreeLayout {
-  const { margin, gap, block, columnCount, laneOffset } = measure(size)
+/** `discWidth` holds the longest name, and `crowdWidth` is kept free for the peers after a tip. */
+export function layOutTree(tree: BlockTree, size: Size, discWidth = 0, crowdWidth = 0): TreeLayout {
+  const { margin, gap, block, columnCount, laneOffset } = measure(size, crowdWidth)
   const { main } = tree
   // Until the sides of a partition have blocks of their own, they need a column's room for their peers.
   const hasSpareColumn = tree.isPartitioned && tree.rival?.blocks[0]?.hash === main.blocks[0]!.hash
@@ -65,7 +65,7 @@ export function layOutTree(tree: BlockTree, size: Size, discWidth = 0): TreeLayo
   const isVisible = (branch: Branch) => branch.peers.length > 0 || isShown(branch.blocks[0]!)
   const lanes = [main, ...(tree.rival && isVisible(tree.rival) ? [tree.rival] : [])].sort((a, b) => a.side - b.side)
   const pitch = block.width + gap
-  const left = Math.max(margin, (size.width - heights.length * pitch - 170) / 2)
+  const left = Math.max(margin, (size.width - heights.length * pitch - Math.max(170, crowdWidth)) / 2)
   const middle = size.height / 2 + 2
   const xOf = ({ height }: ReportedBlock) => left + heights.indexOf(height) * pitch + block.width / 2
   const yOf = (lane: Branch) => middle + (lanes.length === 1 ? 0 : lane === lanes[0] ? -laneOffset : laneOffset)
@@ -91,9 +91,11 @@ export function layOutTree(tree: BlockTree, size: Size, discWidth = 0): TreeLayo
     const tip = parent!
     const start = { x: tip.x + block.width / 2 + (tip.y === yOf(lane) ? gap / 2 : 28), y: yOf(lane) }
     if (tip.y !== start.y) link(`side ${lane.side}`, { x: tip.x + block.width / 2, y: tip.y }, start, false)
+    const hasAllPeers = lanes.every(other => other === lane || other.peers.length === 0)
     const area = {
       width: Math.min(240, size.width - 4 - start.x),
-      height: block.height + (lanes.length === 1 ? 60 : 14),
+      height:
+        lanes.length === 1 ? block.height + 60 : Math.max(block.height + 14, hasAllPeers ? 2 * laneOffset + 4 : 0),
     }
     return tree.reports.size > namedPeersMax
       ? placeDots(lane.peers, start, area)
@@ -151,7 +153,7 @@ function placeDiscs(ids: readonly PeerId[], start: Point, { width, height }: Siz
   const gridOf = (radius: number) =>
     [width / pitchOf(radius), height / (2 * radius + 4)].map(count => Math.max(1, Math.floor(count)))
   const capacityOf = (radius: number) => gridOf(radius)[0]! * gridOf(radius)[1]!
-  const radius = [21, 18, 15].find(radius => capacityOf(radius) >= ids.length) ?? 13
+  const radius = [21, 18, 15].find(radius => 2 * radius < height && capacityOf(radius) >= ids.length) ?? 13
   const cellCount = Math.min(ids.length, capacityOf(radius))
   const rows = Math.ceil(cellCount / gridOf(radius)[0]!)
   const columns = Math.ceil(cellCount / rows)

@@ -20,9 +20,6 @@ import { runIdSchema } from '../../cluster/manifest.ts'
 import { minerOptions } from '../../node/protocol-options.ts'
 import { ChainModel, type ChainOptions, openChainCluster, type Step } from './chain-model.ts'
 
-const protocol = proofOfWork(minerOptions)
-const { parameters } = protocol.options as ChainSetup
-
 /** The peers that keep mining split a fixed hash rate, which finds a block this often on average. */
 const blockTimeMs = 3000
 const miningTickMs = 250
@@ -80,9 +77,16 @@ export interface MiningAttempt {
   readonly minedHeight: number | null
 }
 
+interface MinerSetup {
+  /** The number of zero bits that a hash must start with. */
+  readonly difficulty: number
+  readonly blocks: number
+}
+
 export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerReport> {
   readonly reportSchema = minerReport
   readonly wallet = wallet
+  readonly instance: string
   /** The last nonce that this peer tried. */
   attempt: MiningAttempt | null = null
   /** Whether each peer keeps mining. */
@@ -92,17 +96,22 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
   #wantsToMine = false
   #isPaused = false
   #nextNonce = 0
+  #latestMined: ReportedBlock | null = null
   #sender: MinerReport['sender'] = null
   /** The node before the current step. */
   #earlier: FullNode | undefined
 
-  static async open(options: ChainOptions): Promise<MinerModel> {
-    return new MinerModel(await openChainCluster(protocol, options), options)
+  /** A chain with an author's setup has a name of its own, so that it never merges with another. */
+  static async open(options: ChainOptions, setup?: MinerSetup): Promise<MinerModel> {
+    const protocol = proofOfWork({ ...minerOptions, ...(setup && { initialWork: 2 ** setup.difficulty }) })
+    const instance = setup ? `${protocol.name} ${setup.difficulty} ${setup.blocks}` : protocol.name
+    return new MinerModel(await openChainCluster(protocol, options, { name: `widget ${instance}` }), options, instance)
   }
 
-  private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: ChainOptions) {
+  private constructor(cluster: RoomCluster<ProofOfWork, ProofOfWorkNode>, options: ChainOptions, instance: string) {
     super(cluster, options)
-    this.#miners = options.room.records('proof-of-work miner', bool)
+    this.instance = instance
+    this.#miners = options.room.records(`${instance} miner`, bool)
     options.signal.addEventListener('abort', () => this.#stopMiner?.())
     const rememberNode = () => {
       this.#earlier ??= this.node && { ...this.node }
@@ -151,10 +160,12 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     return header === null ? null : targetOf(header.bits)!.toString(16).padStart(64, '0')
   }
 
-  /** Searches at full speed until it finds one block, which takes a few milliseconds. */
-  async mineBlock(): Promise<void> {
+  /** Searches at full speed until it finds one block, which takes a few milliseconds. Null if the node is not running. */
+  async mineBlock(): Promise<ReportedBlock | null> {
     const { ownNode } = this.cluster
-    if (ownNode !== null) await this.cluster.request(ownNode, { type: 'mine' })
+    const outcome = ownNode === null ? null : await this.cluster.request(ownNode, { type: 'mine' })
+    if (outcome === null || outcome.type === 'refused' || outcome.type === 'unknown') return null
+    return this.#latestMined
   }
 
   setMining(wantsToMine: boolean): void {
@@ -217,6 +228,7 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     const { node, cluster } = this
     if (node === undefined) return null
     const nowSeconds = secondsAt(cluster.nowMs, minerOptions.blockIntervalMs)
+    const { parameters } = cluster.protocol.options as ChainSetup
     return nextBlock(node, { finder: cluster.ownNode!, nowSeconds }, parameters).header
   }
 
@@ -248,7 +260,10 @@ export class MinerModel extends ChainModel<ProofOfWork, ProofOfWorkNode, MinerRe
     const { blocks, tip } = node.blockchain
     const { block, height } = blocks.get(tip)!
     const hasMined = events.some(({ type }) => type === 'foundBlock')
-    if (hasMined) this.attempt = { nonce: block.header.nonce, hash: tip, minedHeight: height }
+    if (hasMined) {
+      this.attempt = { nonce: block.header.nonce, hash: tip, minedHeight: height }
+      this.#latestMined = this.#recentBlocks().blocks[0] ?? null
+    }
     if (tip !== earlier.blockchain.tip) {
       this.#nextNonce = 0
       this.#sender = input.type === 'message' ? (this.peerOf(input.from) ?? null) : null

@@ -140,6 +140,9 @@ export function blocksAround({ main, rival }: BlockTree, block: ReportedBlock, c
   return blocks.slice(first, first + count).reverse()
 }
 
+/** A miner counts its nonces up from zero. */
+export const attemptsFor = ({ header }: ReportedBlock): number => header.nonce + 1
+
 export const includes = (blocks: readonly ReportedBlock[], { hash }: ReportedBlock): boolean =>
   blocks.some(block => block.hash === hash)
 

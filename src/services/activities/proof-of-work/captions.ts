@@ -4,11 +4,11 @@ import type { PeerId } from '../../../engine/core/ids.ts'
 import { deepEqual } from '../../../engine/core/state-value.ts'
 import type { ReportedPayments } from '../chains/miner-model.ts'
 import type { CardContext } from '../scene.ts'
-import { type BlockTree, type Branch, includes, type Reorganization } from './block-tree.ts'
+import { attemptsFor, type BlockTree, type Branch, includes, type Reorganization } from './block-tree.ts'
 
 export function captionOf(tree: BlockTree, context: CardContext): string {
   if (tree.isForked) return forkCaption(tree, tree.rival!, context)
-  if (tree.isPartitioned && tree.rival !== undefined) return partitionCaption(tree.main, tree.rival, context)
+  if (tree.isPartitioned && tree.rival !== undefined) return partitionCaption(tree, tree.rival, context)
   return tree.reorganization === null
     ? chainCaption(tree, context)
     : reorganizationCaption(tree, tree.reorganization, context)
@@ -30,7 +30,7 @@ function forkCaption({ main, isPartitioned }: BlockTree, rival: Branch, { t, pee
   )
 }
 
-function partitionCaption(main: Branch, rival: Branch, { t, peers }: CardContext): string {
+function partitionCaption({ main, mempool }: BlockTree, rival: Branch, { t, peers }: CardContext): string {
   if (rival.work < main.work)
     return t(
       'Block {height} cannot cross the partition, so {names} would build on an older block and fork the chain.',
@@ -39,6 +39,7 @@ function partitionCaption(main: Branch, rival: Branch, { t, peers }: CardContext
         names: peers.listOf(rival.peers),
       },
     )
+  if (mempool.count > 0) return mempoolCaption(mempool, t)
   const [first, second] = [main, rival].map(branch => peers.listOf([...branch.peers, ...branch.stragglers]))
   return t('The network is partitioned: {first} cannot reach {second}. Both sides can still mine.', {
     first: first!,
@@ -100,12 +101,14 @@ export function reorganizationCaption(tree: BlockTree, reorganization: Reorganiz
   return sentences.join(' ')
 }
 
+const mempoolCaption = ({ count }: ReportedPayments, t: CardContext['t']): string =>
+  t(
+    '{count, plural, one {A payment is waiting in the mempool. It counts only once a miner includes it in a block.} other {# payments are waiting in the mempool. They count only once a miner includes them in a block.}}',
+    { count },
+  )
+
 function chainCaption({ main, rival, mempool, newBlock }: BlockTree, { t, peers }: CardContext): string {
-  if (mempool.count > 0)
-    return t(
-      '{count, plural, one {A payment is waiting in the mempool. It counts only once a miner includes it in a block.} other {# payments are waiting in the mempool. They count only once a miner includes them in a block.}}',
-      { count: mempool.count },
-    )
+  if (mempool.count > 0) return mempoolCaption(mempool, t)
   const { height, payments } = main.blocks[0]!
   const away = peers.members.filter(({ isOnline }) => !isOnline)
   const absence = t('{names} {count, plural, one {is} other {are}} offline, and cannot send or receive blocks.', {
@@ -135,5 +138,5 @@ function chainCaption({ main, rival, mempool, newBlock }: BlockTree, { t, peers 
   const offline = main.stragglers.filter(id => !peers.get(id)!.isOnline)
   if (offline.length > 0 || main.peers.every(id => !peers.get(id)!.isOnline))
     return `${mined} ${t('Blocks do not travel to or from a peer that is offline.')}`
-  return `${mined} ${t('Finding the nonce takes thousands of hashes, but the other peers need only one to check it.')}`
+  return `${mined} ${t('Finding the nonce took {attempts, plural, one {# hash} other {# hashes}}, but the other peers need only one to check it.', { attempts: attemptsFor(newBlock) })}`
 }

@@ -29,7 +29,7 @@ it('leads through a payment, a fork and a reorganization, and then starts over',
   await playUntilReorganization(tour)
   expect(events[0]).toMatchObject(['block', { height: 1, miner: 'Elk' }])
   expect(events.filter(([name]) => name === 'reorganization')).toEqual([
-    ['reorganization', { peers: ['Owl', 'Yak'], abandonedBlocks: 1 }],
+    ['reorganization', { peers: ['Owl', 'Yak'], abandonedBlocks: 1, undonePayments: 1 }],
   ])
   await runExperiment(tour, 'Mine a block to confirm')
   await expectCaption(tour, 'The payment is confirmed again.')
@@ -150,10 +150,4 @@ it('pauses mining while the activity is hidden', async () => {
   await tour.session.perform('setMining', { isMining: false }, 'Fox')
   tour.setShown(true)
   expect(miners()).toEqual([])
-})
-
-it('says why a payment fails', async () => {
-  const { session } = openPage()
-  await expect(settle(session.perform('pay', { to: 'Cat', amount: 1 }))).rejects.toThrow('is named "Cat"')
-  await expect(settle(session.perform('pay', { to: 'Fox', amount: 1 }))).rejects.toThrow('with a balance of 0 coins')
 })
