@@ -27,7 +27,7 @@ export const figureHeights = {
 
   'swarm-proof-of-stake': [20, 20],
 
-  'swarm-vote': [22, 17],
+  'swarm-vote': [23, 20],
 } as const
 
 const activities = Object.keys(narrowHeights).join(', ')

@@ -113,6 +113,11 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return ''
   }
 
+  /** The side of a partition that counts as absent, unless the activity explains partitions. */
+  protected absentSideOf(_first: PeerId[], second: PeerId[]): PeerId[] {
+    return second
+  }
+
   /** The running experiment, or else the suggested one. Null while the activity is not shown. */
   get experiment(): { readonly label: string; readonly isBusy: boolean; readonly isInstruction: boolean } | null {
     const current = this.#next && (this.#running ?? this.#next)
@@ -384,10 +389,12 @@ export abstract class Tour<Session extends AnySession = AnySession> {
     return this.t('The network is partitioned: {first} cannot reach {second}.', { first, second: peers.listOf(cutOff) })
   }
 
-  /** The second side of a partition that divides these members. Empty if the activity draws partitions itself. */
+  /** The absent side of a partition that divides these members. Empty if the activity draws partitions itself. */
   #cutOffAmong(members: readonly SwarmMember[]): PeerId[] {
     const cutOff = members.map(({ id }) => id).filter(id => (this.swarm.faults.active.sideOf(id) ?? 0) > 0)
-    return this.explainsPartitions || cutOff.length === members.length ? [] : cutOff
+    if (this.explainsPartitions || cutOff.length === members.length) return []
+    const others = members.map(({ id }) => id).filter(id => !cutOff.includes(id))
+    return this.absentSideOf(others, cutOff)
   }
 
   get #failureText(): string | undefined {

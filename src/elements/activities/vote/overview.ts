@@ -29,8 +29,19 @@ const verdictMarks = { pending: '', holds: '✓ ', stalled: '■ ', violated: '�
 
 const headingHeight = 13
 
+/** A figure has no cards, so its diagram also shows the question and each replica's ballot. */
+interface Figure {
+  readonly question: string
+  readonly options: readonly string[]
+  readonly hasBallots: boolean
+}
+
 interface Layout {
   readonly size: Size
+  readonly nameWidth: number
+  /** Zero unless the ballots have a column. In a narrow figure, they stand below the names. */
+  readonly ballotWidth: number
+  /** Where the phases begin. */
   readonly left: number
   /** On average. A column holds arrows, and then the replicas' counts if its phase has a quorum. */
   readonly columnWidth: number
@@ -54,6 +65,7 @@ interface Outcome {
 
 interface Picture {
   readonly scene: Scene<VoteReport>
+  readonly figure: Figure | null
   readonly summary: VoteSummary | null
   readonly story: Story | null
   readonly misses: readonly SentMessage[]
@@ -64,11 +76,16 @@ interface Picture {
   readonly playing: Column | undefined
 }
 
-export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size: Size): TemplateResult {
+export function renderOverview(
+  snapshot: Snapshot<VoteReport, VotePicture>,
+  size: Size,
+  figure: Figure | null = null,
+): TemplateResult {
   const { scene, replay } = snapshot
   const { summary, story, misses } = snapshot.picture
   const picture: Picture = {
     scene,
+    figure,
     summary,
     story,
     misses,
@@ -76,15 +93,16 @@ export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size
     columns: story?.columns ?? agreementPhases.map(phase => ({ phase, round: undefined, messages: [] })),
     playing: story?.steps[replay.position],
   }
-  const isSmall = size.height < 320
+  const isSmall = size.height < 320 || figure !== null
   const bystanders = renderBystanders(picture, size)
   // These match the rows in the styles.
-  const reserved = (isSmall ? 22 + 48 : 36 + 68) + (bystanders === nothing ? 0 : 22)
+  const reserved = (isSmall ? 22 + 48 : 36 + 68) + (bystanders === nothing ? 0 : 22) + (figure === null ? 0 : 24)
   const layout = layOut(picture, { width: size.width, height: size.height - reserved })
   const drawing = svg`${renderHeadings(picture, layout)}
     ${picture.lanes.map((id, lane) => renderLane(picture, layout, id, lane))}
     ${keyed(replay.frame, svg`${renderMessages(picture, layout)}${renderCounts(picture, layout)}`)}`
   return html`<div class="pbft ${isSmall ? 'small-picture' : ''} ${size.width < 600 ? 'narrow' : ''} ${layout.laneHeight < 40 || layout.columnWidth < 60 ? 'dense' : ''}">
+    ${figure === null ? nothing : html`<p class="asked" title=${figure.question}>${figure.question}</p>`}
     <div class="legend">${renderLegend(picture)}</div>
     ${renderDrawing(layout.size, scene.t('The PBFT messages between the replicas'), drawing)}
     ${bystanders}
@@ -92,26 +110,59 @@ export function renderOverview(snapshot: Snapshot<VoteReport, VotePicture>, size
   </div>`
 }
 
-function lanesOf({ peers, reports }: Scene<VoteReport>, summary: VoteSummary | null, story: Story | null) {
+function lanesOf({ peers, reports, isFigure }: Scene<VoteReport>, summary: VoteSummary | null, story: Story | null) {
   if (summary === null) {
-    const voters = peers.members.filter(({ id, isOnline, place }) => reports.has(id) && (isOnline || place === 'you'))
+    const voters = peers.members.filter(
+      ({ id, isOnline, place }) => reports.has(id) && (isOnline || isFigure || place === 'you'),
+    )
     return voters.length > committeeMax ? Array<null>(committeeMax).fill(null) : voters.map(({ id }) => id)
   }
   const { replicas } = summary.vote
   const first = story === null ? 0 : replicas.indexOf(story.primary)
-  return [...replicas.slice(first), ...replicas.slice(0, first)]
+  const lanes = [...replicas.slice(first), ...replicas.slice(0, first)]
+  if (!isFigure) return lanes
+  // A reader compares one vote with the next, so only the primary leaves its place.
+  const placeOf = (id: PeerId) => (id === lanes[0] ? -2 : peers.members.findIndex(member => member.id === id))
+  return lanes.toSorted((left, right) => placeOf(left) - placeOf(right))
 }
 
-function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layout {
+/** A traitor also signs a ballot for the next option. Empty unless this is a figure. */
+function ballotOf({ scene, figure, summary }: Picture, id: PeerId): string {
+  const report = scene.reports.get(id)
+  if (!figure?.hasBallots || report?.presetChoice == null) return ''
+  const { options } = summary?.vote ?? figure
+  const { presetChoice } = report
+  const choices =
+    (summary?.traitors.includes(id) ?? report.isTraitor) ? [presetChoice, presetChoice + 1] : [presetChoice]
+  return choices.map(choice => options[choice % options.length]).join(' / ')
+}
+
+function layOut(picture: Picture, size: Size): Layout {
+  const { scene, figure, lanes, columns } = picture
+  const { peers } = scene
   const isWide = size.width >= 600
-  const resultWidth = isWide ? 124 : 80
+  const longestOption = Math.max(0, ...(figure?.options ?? []).map(({ length }) => length))
+  const resultWidth = isWide ? Math.max(124, Math.min(0.2 * size.width, characterWidth * (longestOption + 7))) : 80
+  const ballotWidth =
+    figure !== null && isWide ? Math.min(0.16 * size.width, characterWidth * (2 * longestOption + 3) + 12) : 0
   const named = lanes.filter(id => id !== null)
   const longestName = Math.max(0, ...named.map(id => peers.nameOf(id).length))
-  const longestNote = Math.max(0, ...named.map(id => peers.noteOf(id).length))
+  const longestNote = Math.max(0, ...named.map(id => noteOf(picture, id, ballotWidth).length))
   const roughLaneHeight = (size.height - 34) / Math.max(1, lanes.length)
-  const hasDiscs = longestName <= 7 && roughLaneHeight >= (longestNote > 0 ? 52 : 36)
-  const textWidth = Math.max(characterWidth * longestName, roughLaneHeight >= 33 ? 6 * longestNote : 0)
-  const left = hasDiscs ? (isWide ? 88 : 72) : Math.min(isWide ? 132 : 104, Math.max(60, 30 + textWidth))
+  const hasDiscs =
+    longestName <= 7 &&
+    (figure === null ? roughLaneHeight >= (longestNote > 0 ? 52 : 36) : isWide && roughLaneHeight >= 52)
+  const textWidth = Math.max(
+    characterWidth * longestName,
+    roughLaneHeight >= 33 || figure !== null ? 6 * longestNote : 0,
+  )
+  const nameWidthMax = isWide ? (figure === null ? 132 : size.width / 4) : 104
+  const nameWidth = hasDiscs
+    ? isWide
+      ? 88
+      : 72
+    : Math.min(nameWidthMax, Math.max(figure === null ? 60 : 78, 30 + textWidth))
+  const left = nameWidth + (ballotWidth > 0 ? ballotWidth + 8 : 0)
   const countWidth = isWide ? 40 : 26
   const countWidthOf = ({ phase }: Column) => (isCounted(phase) ? countWidth : 0)
   const sumOf = (some: readonly Column[]) => some.reduce((sum, column) => sum + countWidthOf(column), 0)
@@ -122,10 +173,12 @@ function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layo
   const top = 8 + headingRows * headingHeight
   const laneHeight = Math.min(
     84,
-    (size.height - top - (hasDiscs && longestNote > 0 ? 8 : 0)) / Math.max(1, lanes.length),
+    (size.height - top - (hasDiscs && (longestNote > 0 || figure !== null) ? 8 : 0)) / Math.max(1, lanes.length),
   )
   return {
     size,
+    nameWidth,
+    ballotWidth,
     left,
     columnWidth,
     arrowWidth,
@@ -141,7 +194,7 @@ function layOut({ scene: { peers }, lanes, columns }: Picture, size: Size): Layo
 }
 
 function renderHeadings({ scene: { t }, summary, columns, playing }: Picture, layout: Layout): SVGTemplateResult {
-  const { size, left, columnWidth, resultWidth, headingRows, top, laneHeight, hasDiscs, xOf } = layout
+  const { size, nameWidth, ballotWidth, columnWidth, resultWidth, headingRows, top, laneHeight, hasDiscs, xOf } = layout
   const baselineOf = (index: number) => 15 + (index % headingRows) * headingHeight
   const renderHeading = (column: Column, index: number) => {
     const x = xOf(index)
@@ -153,26 +206,33 @@ function renderHeadings({ scene: { t }, summary, columns, playing }: Picture, la
   const isReplaced = newView >= 0 && (playing === undefined || columns.indexOf(playing) >= newView)
   const primaryY = layout.yOf(0) - (hasDiscs ? radiusIn(layout) + 5 : Math.min(laneHeight / 2 + 2, 20))
   return svg`${columns.map(renderHeading)}
+    ${ballotWidth === 0 ? nothing : svg`<text class="phase ${columnWidth < 110 ? 'tight' : ''}" x=${nameWidth + ballotWidth / 2} y="15">${t('Ballot')}</text>`}
     <text class="phase ${columnWidth < 110 ? 'tight' : ''}" x=${resultXIn(layout) + resultWidth / 2} y=${baselineOf(columns.length)}>${t('Result')}</text>
-    ${summary === null ? nothing : svg`<text class="role ${isReplaced ? 'former' : ''} ${hasDiscs ? '' : 'start'}" x=${hasDiscs ? left / 2 : 8} y=${primaryY}>${isReplaced ? t('old primary') : t('primary')}</text>`}`
+    ${summary === null ? nothing : svg`<text class="role ${isReplaced ? 'former' : ''} ${hasDiscs ? '' : 'start'}" x=${hasDiscs ? nameWidth / 2 : 8} y=${primaryY}>${isReplaced ? t('old primary') : t('primary')}</text>`}`
 }
 
 const radiusIn = ({ laneHeight }: Layout): number => Math.max(16, Math.min(22, laneHeight / 2 - 12))
 const resultXIn = ({ size, resultWidth }: Layout): number => size.width - resultWidth - (size.width >= 600 ? 16 : 6)
 
+/** Being away matters more than the ballot. */
+const noteOf = (picture: Picture, id: PeerId, ballotWidth: number): string =>
+  picture.scene.peers.noteOf(id) || (ballotWidth === 0 ? ballotOf(picture, id) : '')
+
 function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: number): SVGTemplateResult {
   const { peers } = picture.scene
-  const { left, laneHeight, hasDiscs } = layout
+  const { nameWidth, ballotWidth, left, laneHeight, hasDiscs } = layout
   const y = layout.yOf(lane)
   const line = svg`<line class="link" x1=${left - 4} y1=${y} x2=${resultXIn(layout)} y2=${y}></line>`
-  if (id === null) return svg`${line}<text class="quiet" x=${left / 2} y=${y + 4}>?</text>`
-  const note = laneHeight >= 32 ? peers.noteOf(id) : ''
+  if (id === null) return svg`${line}<text class="quiet" x=${nameWidth / 2} y=${y + 4}>?</text>`
+  const note = laneHeight >= (picture.figure === null ? 32 : 24) ? noteOf(picture, id, ballotWidth) : ''
   const name = hasDiscs
-    ? renderPeer(peers, id, { x: left / 2, y, radius: radiusIn(layout) })
+    ? renderPeer(peers, id, { x: nameWidth / 2, y, radius: radiusIn(layout) })
     : svg`${renderPeer(peers, id, { x: 14, y, radius: 6, notesAt: 'none' })}
-      <text class="name start strong" x="25" y=${y + (note === '' ? 4 : -2)}>${fitText(peers.nameOf(id), left - 20)}</text>
-      ${note === '' ? nothing : svg`<text class="note start quiet" x="25" y=${y + 11}>${fitText(note, (left - 20) * 1.3)}</text>`}`
-  return svg`<g class="lane">${line}${name}${renderResult(picture, layout, id, y)}</g>`
+      <text class="name start strong" x="25" y=${y + (note === '' ? 4 : -2)}>${fitText(peers.nameOf(id), nameWidth - 20)}</text>
+      ${note === '' ? nothing : svg`<text class="note start quiet" x="25" y=${y + 11}>${fitText(note, (nameWidth - 20) * 1.3)}</text>`}`
+  const ballot = svg`<rect class="outcome open" x=${nameWidth} y=${y - 11} width=${ballotWidth} height="22" rx="3"></rect>
+    <text class="outcome ballot" x=${nameWidth + ballotWidth / 2} y=${y + 4.5}>${fitText(ballotOf(picture, id), ballotWidth)}</text>`
+  return svg`<g class="lane">${line}${name}${ballotWidth === 0 ? nothing : ballot}${renderResult(picture, layout, id, y)}</g>`
 }
 
 function renderResult(picture: Picture, layout: Layout, id: PeerId, y: number): SVGTemplateResult {

@@ -9,6 +9,7 @@ const overviewStyles = css`
   .pbft.dense { --arrow-width: 1; }
   .pbft > .drawing { flex: 1; min-block-size: 0; }
   .pbft > :not(.drawing) { flex: none; }
+  .asked { block-size: calc(1.5 * var(--text)); overflow: hidden; font-weight: 700; text-align: center; text-overflow: ellipsis; white-space: nowrap; }
   .legend { display: flex; gap: var(--space-2); align-items: center; justify-content: center; block-size: calc(2.25 * var(--text)); padding-inline: var(--space-2); font-size: var(--small); white-space: nowrap; }
   .legend b { overflow: hidden; text-overflow: ellipsis; }
   .legend i { flex: none; inline-size: 1.6em; margin-inline-start: var(--space-1); border-block-start: 3px solid var(--accent); }

@@ -48,7 +48,16 @@ export class SwarmVote extends ActivityElement<VoteTour> {
   readonly #fileCheck = new ResultFileCheck(this)
 
   protected openTour(swarm: PageSwarm, options: TourOptions<ByzantineVoteSession>): VoteTour {
-    return new VoteTour(swarm, options)
+    const tour = new VoteTour(swarm, options)
+    let reported: Error | null = null
+    tour.session.subscribe(() => {
+      const problem = tour.session.startingProblem
+      if (problem === null || problem === reported) return
+      reported = problem
+      const detail = { message: problem.message }
+      this.dispatchEvent(new CustomEvent('swarm-error', { detail, bubbles: true, composed: true }))
+    })
+    return tour
   }
 
   protected override renderSetting({ t, picture, session }: View<VoteTour>): Content {
@@ -58,7 +67,8 @@ export class SwarmVote extends ActivityElement<VoteTour> {
   }
 
   protected renderOverview(view: View<VoteTour>, size: Size): Content {
-    return renderOverview(view, size)
+    const { scriptedQuestion, hasStartingState } = view.session
+    return renderOverview(view, size, this.compact ? { ...scriptedQuestion, hasBallots: hasStartingState } : null)
   }
 
   protected describe(view: View<VoteTour>): readonly TextSection[] {

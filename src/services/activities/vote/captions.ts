@@ -3,7 +3,7 @@
 import { msg } from '../../../engine/core/text.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { toleranceOf } from '../../voting/tolerance.ts'
-import type { CardContext } from '../scene.ts'
+import type { CardContext, Scene } from '../scene.ts'
 import { isCounted, progressOf } from './quorums.ts'
 import type { Proposal } from './report.ts'
 import {
@@ -19,7 +19,13 @@ import {
   type VoteSummary,
 } from './summary.ts'
 
-export function startCaption(voterCount: number, { t, peers }: CardContext): string {
+type Context = CardContext & Pick<Scene<unknown>, 'isFigure'>
+
+export function startCaption(voterCount: number, { t, peers, isFigure }: Context): string {
+  if (isFigure)
+    return t('PBFT needs 3f + 1 replicas to tolerate f traitors, so with n = {n}, f = {f}.', {
+      ...toleranceOf(peers.members.length),
+    })
   const offline = peers.members.filter(({ isOnline }) => !isOnline).map(({ id }) => id)
   if (offline.length > 0)
     return t('{names} {count, plural, one {is} other {are}} offline, and would miss a vote that starts now.', {
@@ -37,7 +43,7 @@ export function startCaption(voterCount: number, { t, peers }: CardContext): str
  * While the replay is playing, the caption sets the scene and leaves the outcome open. `ending` is a sentence that says how
  * to end a vote that is waiting for ballots, which depends on the page's controls.
  */
-export function voteCaption(summary: VoteSummary, context: CardContext, isReplaying: boolean, ending: string): string {
+export function voteCaption(summary: VoteSummary, context: Context, isReplaying: boolean, ending: string): string {
   const { t, peers } = context
   const { vote, verdict, awaited, traitors, absent, f } = summary
   const { quorum } = vote
@@ -91,7 +97,7 @@ function waitingCaption({ vote, awaited }: VoteSummary, { t, peers }: CardContex
   const names = peers.listOf(awaited)
   return awaited.every(id => peers.get(id)?.place === 'tab' && peers.get(id)?.isOnline)
     ? t('The vote is waiting for {names}. Switch tabs to vote there, or do it from here.', { names })
-    : `${t('The vote is waiting for {names}.', { names })} ${ending}`
+    : `${t('The vote is waiting for {names}.', { names })} ${ending}`.trim()
 }
 
 function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, { t, peers }: CardContext): string {
@@ -120,8 +126,8 @@ function progressCaption({ vote, traitors }: VoteSummary, story: Story | null, {
   )
 }
 
-function agreementCaption(summary: VoteSummary, story: Story | null, { t, peers }: CardContext): string {
-  const { vote, traitors, honest, views } = summary
+function agreementCaption(summary: VoteSummary, story: Story | null, { t, peers, isFigure }: Context): string {
+  const { vote, traitors, honest, absent, views } = summary
   const { quorum, replicas } = vote
   if (hasAttackFailed(summary))
     return t(
@@ -141,6 +147,12 @@ function agreementCaption(summary: VoteSummary, story: Story | null, { t, peers 
           'The primary, {primary}, sent conflicting proposals. Any two quorums of {quorum} share an honest replica, so at most one version could be committed.',
           { primary: peers.nameOf(round.primary), quorum },
         )
+  const missed = absent.filter(id => vote.voters.some(voter => voter.id === id && !voter.hasBallot))
+  if (isFigure && missed.length > 0 && !change)
+    return t('The vote went on without {names}, because the other replicas still formed a quorum of {quorum}.', {
+      names: peers.listOf(missed),
+      quorum,
+    })
   const late = honest.filter(
     id => round && views.get(id)?.phase === 'closed' && !progressOf(summary, round, id)?.COMMIT.isComplete,
   )

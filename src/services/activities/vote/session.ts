@@ -1,17 +1,21 @@
 // The session of the Byzantine vote. Its snapshots replay one ballot's path through PBFT, and end with a verdict.
 
 import type { PeerId } from '../../../engine/core/ids.ts'
+import { msg } from '../../../engine/core/text.ts'
+import type { SwarmFaults } from '../../page/swarm-faults.ts'
 import type { CurrentVote } from '../../voting/current-vote.ts'
 import type { ModelOptions } from '../activity-model.ts'
-import type { HostedPeer } from '../host.ts'
+import { ActionError, type EventsOf, SettingError } from '../definition.ts'
+import type { ActivityHost, HostedPeer } from '../host.ts'
 import type { Scene } from '../scene.ts'
-import { type ActionHandlers, ActivitySession } from '../session.ts'
+import { type ActionHandlers, ActivitySession, type Roles, type SessionOptions } from '../session.ts'
 import { missCaption, startCaption, voteCaption } from './captions.ts'
 import { voteActivity } from './definition.ts'
 import { presetChoiceOf } from './plan.ts'
 import { missesIn } from './quorums.ts'
 import type { VoteReport } from './report.ts'
-import { type SentMessage, type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
+import { choiceOf, ScriptedVotes, startErrorOf } from './scripted-votes.ts'
+import { primaryOf, type SentMessage, type Story, storyOf, summarize, type VoteSummary } from './summary.ts'
 import type { BallotQueue, Question, VoteModel } from './vote-model.ts'
 import { voteOptions } from './vote-options.ts'
 
@@ -29,27 +33,47 @@ export interface VotePicture {
 export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel, VoteReport, VotePicture> {
   readonly definition = voteActivity
   protected readonly actions: ActionHandlers<Definition, VoteModel> = {
+    holdVote: async ({ id }, { crashed, ...script }) => {
+      if (this.#startingProblem !== null) throw this.#startingProblem
+      const summary = await this.#scripted.hold(id, script, crashed, this.#queue!)
+      return outcomeOf(summary, this.snapshot!.scene)!
+    },
     start: async model => {
-      if (!(await model.start(model.nextQuestion(this.firstQuestion))))
-        throw new Error(
-          model.problem?.type === 'busy' ? 'Another vote is still open.' : 'The options are too many or too long.',
-        )
+      if (!(await model.start(model.nextQuestion(this.firstQuestion)))) throw startErrorOf(model.problem)
     },
     cast(model, { option }) {
-      const options = model.session.vote?.election.options ?? []
-      if (!model.canCast) throw new Error('No vote is waiting for this peer’s ballot.')
-      if (!options.includes(option))
-        throw new RangeError(`"${option}" is not one of the options: ${options.join(', ')}.`)
-      return model.cast(options.indexOf(option))
+      if (!model.canCast) throw new ActionError(msg('No vote is waiting for this peer’s ballot.'))
+      return model.cast(choiceOf(option, model.session.vote?.election.options ?? []))
     },
     setTraitor: (model, { isTraitor }) => model.setTraitor(isTraitor),
   }
 
+  readonly #scripted: ScriptedVotes
+  #hasStartingState = false
+  #startingProblem: SettingError | null = null
   #queue: BallotQueue | null = null
   #chosenKey: string | null = null
   /** Picking a round replays it, even if it is the current one. */
   #pickCount = 0
   #ballotRequest = { chair: null as string | null, count: 0 }
+
+  /** With `faults`, `holdVote` can crash peers, and can invite those that a fault has cut off. */
+  constructor(host: ActivityHost, options: SessionOptions<Definition>, faults: SwarmFaults | null = null) {
+    super(host, options)
+    this.#scripted = new ScriptedVotes(this, faults)
+    // This listener comes first, so the starting state precedes any requested action.
+    this.subscribe(() => this.#takeCareOfPeers())
+  }
+
+  /** Whether the peers have the roles and ballots that the settings ask for. */
+  get hasStartingState(): boolean {
+    return this.#hasStartingState
+  }
+
+  /** Why the settings do not fit the peers or the options. */
+  get startingProblem(): SettingError | null {
+    return this.#startingProblem
+  }
 
   /** The models must also have found each other, or an early click would start a vote without some of them. */
   override get isReady(): boolean {
@@ -69,7 +93,7 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
   }
 
   get isStartingVote(): boolean {
-    return this.voters.some(({ isStarting }) => isStarting)
+    return this.#scripted.isOpening || this.voters.some(({ isStarting }) => isStarting)
   }
 
   get firstQuestion(): Question {
@@ -77,6 +101,13 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     const { question, options } = this.settings
     if (question !== '') return this.questionFrom(question, options)
     return this.questionFrom(t('Tabs or spaces?'), options || `${t('Tabs', {}, 'indentation')},${t('Spaces')}`)
+  }
+
+  /** The author's question, if there is one, and otherwise the latest. */
+  get scriptedQuestion(): Question {
+    const { question, options } = this.settings
+    const latest = question === '' && options === '' ? this.voters[0]?.nextQuestion(this.firstQuestion) : undefined
+    return latest ?? this.firstQuestion
   }
 
   /** Ending the voting early takes the chair or a majority. If the chair has left, other pages may complete that majority. */
@@ -118,7 +149,7 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
   }
 
   protected advance(scene: Scene<VoteReport>): VotePicture {
-    const summary = summarize(scene)
+    const summary = this.#scripted.isOpening ? null : summarize(scene)
     if (summary?.vote.id !== this.snapshot?.picture.summary?.vote.id) this.#chosenKey = null
     const story = summary && storyOf(summary, this.#chosenKey)
     const steps = story?.steps ?? []
@@ -131,19 +162,58 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
 
   protected captionOf({ summary, story, misses }: VotePicture, scene: Scene<VoteReport>): string {
     const { t } = scene
+    if (this.#startingProblem !== null) return t(this.#startingProblem.text)
     if (this.isStartingVote) return t('Collecting the voters’ keys and signatures…')
     if (summary === null) return this.isReady ? startCaption(this.voterCount, scene) : t('Starting peers…')
     const miss = story?.round && !this.replay.isPlaying ? missCaption(summary, story.round, misses, scene) : null
     if (miss !== null) return miss
-    const ending = this.#endingText(summary, scene)
+    const ending = this.isFigure ? '' : this.#endingText(summary, scene)
     return voteCaption(summary, scene, this.replay.isPlaying && this.#chosenKey === null, ending)
   }
 
   protected override announceNews({ summary }: VotePicture, scene: Scene<VoteReport>): void {
     this.#announceBallotRequest(scene)
-    if (summary === null || summary.verdict.type === 'pending' || !isNews(summary, scene)) return
-    const verdict = summary.verdict.type
-    this.announce('verdict', `${summary.vote.id} ${verdict}`, { verdict })
+    const outcome = summary && isNews(summary, scene) ? outcomeOf(summary, scene) : null
+    if (outcome !== null) this.announce('verdict', `${summary?.vote.id} ${outcome.verdict}`, outcome)
+  }
+
+  protected override rolesIn(
+    { summary, story }: VotePicture,
+    { peers, reports }: Scene<VoteReport>,
+  ): Roles<Definition> {
+    const everyone = peers.members.map(({ id }) => id)
+    const traitors = everyone.filter(id => reports.get(id)?.isTraitor)
+    const replicas = summary?.vote.replicas ?? []
+    const primary = summary && primaryOf(summary, story)
+    return {
+      primary: replicas.filter(id => id === primary),
+      backups: replicas.filter(id => id !== primary),
+      traitors,
+      honest: everyone.filter(id => !traitors.includes(id)),
+    }
+  }
+
+  #takeCareOfPeers(): void {
+    if (this.snapshot === null) return
+    if (!this.#hasStartingState && this.isReady) this.#applyStartingState()
+    const { scene, picture } = this.snapshot
+    if (picture.summary !== null) this.#scripted.follow(picture.summary, id => scene.peers.get(id)?.isOnline === true)
+  }
+
+  /** A setting may name a peer that has yet to arrive, so every snapshot tries again. */
+  #applyStartingState(): void {
+    const { traitors, ballots } = this.settings
+    const previous = this.#startingProblem
+    try {
+      this.#scripted.read({ traitors: traitors || undefined, ballots }, this.scriptedQuestion)()
+      this.#hasStartingState = true
+      this.#startingProblem = null
+    } catch (error) {
+      if (!(error instanceof SettingError)) throw error
+      if (error.message === previous?.message) return
+      this.#startingProblem = error
+    }
+    this.refresh()
   }
 
   #endingText({ vote }: VoteSummary, { t, peers }: Scene<VoteReport>): string {
@@ -165,6 +235,19 @@ export class ByzantineVoteSession extends ActivitySession<Definition, VoteModel,
     this.#ballotRequest = { chair, count: this.#ballotRequest.count + 1 }
     this.announce('ballot-request', `${this.#ballotRequest.count}`, { chair })
   }
+}
+
+/** Null while the verdict is pending. */
+function outcomeOf(
+  { vote, verdict }: VoteSummary,
+  { peers }: Scene<VoteReport>,
+): EventsOf<Definition>['verdict'] | null {
+  if (verdict.type === 'pending') return null
+  const { options } = vote
+  const tally = verdict.type === 'holds' ? vote.counts : []
+  const leaders = options.filter((_, choice) => tally[choice] === Math.max(...tally))
+  const winner = leaders.length === 1 ? (leaders[0] ?? null) : null
+  return { verdict: verdict.type, winner, options, tally, traitors: vote.traitors.map(id => peers.nameOf(id)) }
 }
 
 /** Whether the vote was still open when this page began to watch. A replica that has reloaded may not remember it. */

@@ -92,6 +92,12 @@ export const needsAbsentReplicas = ({ vote, honest, absent, verdict }: VoteSumma
 export const hasAttackFailed = ({ verdict, traitors, honest, absent, f }: VoteSummary): boolean =>
   verdict.type === 'holds' && traitors.length > f && honest.filter(id => !absent.includes(id)).length > 1
 
+/** The primary at the end of the story. */
+export function primaryOf({ vote }: VoteSummary, story: Story | null): PeerId | undefined {
+  const change = story?.viewChange
+  return change && sendersOf(change, 'NEW-VIEW').length > 0 ? change.primary : (story?.primary ?? vote.replicas[0])
+}
+
 /** Null before the first vote. */
 export function summarize(scene: Scene<VoteReport>): VoteSummary | null {
   const isOnline = (id: PeerId) => scene.peers.get(id)?.isOnline === true
@@ -195,7 +201,9 @@ export function storyOf(summary: VoteSummary, chosenKey: string | null = null): 
       change,
       ordinary.findLast(({ view }) => view === change.view),
     )
-  if (viewChanges.length > 0) return story(undefined, viewChanges[0])
+  // If no ballot has been committed, the first round shows where the replicas got stuck.
+  const stuck = ballotCountOf(vote) === 0 ? ordinary[0] : undefined
+  if (viewChanges.length > 0) return story(stuck, viewChanges[0])
   const mayEquivocate = traitors.length > 0 && verdict.type === 'pending' && awaited.length === 0
   return mayEquivocate || ordinary.length === 0 ? null : story(ordinary[0])
 }

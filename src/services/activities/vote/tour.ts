@@ -39,7 +39,7 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
   })
 
   constructor(swarm: PageSwarm, options: TourOptions<ByzantineVoteSession>) {
-    super(swarm, host => new ByzantineVoteSession(host, options))
+    super(swarm, host => new ByzantineVoteSession(host, options, swarm.faults))
   }
 
   protected suggest({ scene, picture: { summary }, replay }: SnapshotOf<ByzantineVoteSession>): Experiment {
@@ -94,6 +94,11 @@ export class VoteTour extends Tour<ByzantineVoteSession> {
     return count >= quorum
       ? t('A quorum takes {quorum} replicas, and {count} are left, so the vote can go on.', { quorum, count })
       : t('A quorum takes {quorum} replicas, so the vote must wait until enough are back.', { quorum })
+  }
+
+  /** A figure has no visitor's side, and only the larger one can have a quorum. */
+  protected override absentSideOf(first: PeerId[], second: PeerId[]): PeerId[] {
+    return this.session.isFigure && second.length > first.length ? first : second
   }
 
   protected override isBetweenRounds({ picture: { summary } }: SnapshotOf<ByzantineVoteSession>): boolean {

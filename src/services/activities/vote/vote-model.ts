@@ -47,9 +47,25 @@ export const voterFormat = new SavedFormat('voter', 1, savedVoter)
  */
 export class BallotQueue {
   readonly #turns = new Map<string, Promise<unknown>>()
+  #pause: Promise<unknown> | null = null
+
+  /** No ballot is cast until the work has ended. */
+  pauseDuring<Result>(work: () => Promise<Result>): Promise<Result> {
+    const working = work()
+    const pause = Promise.allSettled([working]).then(() => {
+      if (this.#pause === pause) this.#pause = null
+    })
+    this.#pause = pause
+    return working
+  }
+
+  /** Casts the ballot without waiting for its turn. */
+  addFirst(cast: () => Promise<void>): void {
+    void (this.#pause?.then(cast) ?? cast())
+  }
 
   add(vote: CurrentVote, cast: () => Promise<void>): void {
-    const previous = this.#turns.get(vote.id) ?? Promise.resolve()
+    const previous = this.#turns.get(vote.id) ?? Promise.resolve(this.#pause).then(() => {}) // after `addFirst`
     setAsLatest(
       this.#turns,
       vote.id,
@@ -300,7 +316,7 @@ export class VoteModel implements ActivityModel<VoteReport> {
       if (isOpen && !vote.hasVoted) await vote.vote(option).catch(() => {}) // the card reports it
     }
     // A traitor goes first. One of its faces soon falls behind, and could then no longer propose the second version.
-    if (vote.election.traitors.includes(this.id)) void cast()
+    if (vote.election.traitors.includes(this.id)) this.#options.queue.addFirst(cast)
     else this.#options.queue.add(vote, cast)
   }
 }
