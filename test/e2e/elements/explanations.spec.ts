@@ -104,3 +104,27 @@ test('the proof-of-work explanation forks the chain, and undoes a payment', { ta
   await press(page, 'start again')
   await expectCaption('Miners have added 2 blocks')
 })
+
+test('the vote explanation survives a traitor, stalls after two crashes, and checks a prediction', {
+  tag: '@full',
+}, async ({ page }) => {
+  await page.goto(`${site.origin}demo/course/en/byzantine-faults.html#section-1`)
+  const figure = page.locator('#price')
+  const expectText = (text: string | RegExp) => expect(figure).toContainText(text, { timeout: 30_000 })
+  await expect(figure).toBeInViewport({ ratio: 1 })
+  await press(page, 'Hold an honest vote')
+  await expectText('Yes 3–1')
+  await press(page, 'make Dev a traitor')
+  await expectText('All 3 honest replicas have the same result.')
+  await press(page, 'Cleo joins Dev')
+  await expectText(/Safety is lost|Their attack depends on timing/)
+  await press(page, 'vote with Cleo and Dev crashed')
+  await expectText('No decision')
+  await press(page, 'Restart the crashed replicas')
+  await expectText('All 4 honest replicas have the same result.')
+
+  const question = page.locator('swarm-question[name=traitor-and-crashes]')
+  await question.getByText('Ana waits').click()
+  await question.getByRole('button', { name: 'Predict' }).click()
+  await expect(question.getByRole('status')).toContainText('Correct.', { timeout: 30_000 })
+})

@@ -52,6 +52,7 @@ function outlineOf(source: string): string[] {
 /** An activity's keys, values and texts are translated too. */
 const withoutWords = (tag: string): string =>
   tag
+    .replace(/ (options|ballots)="[^"]*"/g, ' $1')
     .replace(/ (entries|rumor|text|question|data-value|data-text)=("[^"]*"|'[^']*')/g, ' $1')
     .replace(/(command="--(?:look-up|store|spread|insert)" value)="[^"]*"/, '$1')
 
