@@ -78,7 +78,7 @@ export const overviewStyles = css`
   .whole .holders { min-inline-size: 0; }
   .whole .replica.single > .holders { flex: none; max-inline-size: 55%; }
   .whole .base .excerpt.wraps, .whole .single .excerpt.wraps { text-wrap: balance; }
-  .whole .item { flex: 0 1 auto; min-inline-size: 3.2em; }
+  .whole .item { flex: 0 1 auto; min-inline-size: 3.5em; }
   .whole .item.tombstone { flex: none; }
   .whole .item .content { padding-inline: 0.5em; }
   .whole.short .item .content { padding-inline: 0.15em; }
@@ -175,7 +175,7 @@ function renderFork({ phase, base, trunk, branches, witness, isInSync }: Fork, c
     isMoving: frame !== null,
   }))
   const count = peers.members.length
-  const pastNote = canvas.isFigure ? t('was cut off') : t('was offline')
+  const pastNote = canvas.isFigure ? t('back again') : t('was offline')
   const pending =
     phase === 'merging'
       ? t('Exchanging missed edits…')
@@ -281,7 +281,8 @@ function renderExcerpt(
   wraps = canvas.isFigure,
 ): TemplateResult {
   const { t, peers } = canvas
-  const { runs } = shorten(version, Math.floor(((wraps ? 1.6 : 1) * width) / (fontSize * proseWidth)))
+  const lines = wraps ? (canvas.isFigure ? 1.8 : 1.6) : 1
+  const { runs } = shorten(version, Math.floor((lines * width) / (fontSize * proseWidth)))
   const content = runs.map(({ author, text }) =>
     author === null
       ? printable(text)

@@ -86,12 +86,15 @@ export function storedItemsOf(
       author: authorOf(client),
       client,
       clock,
-      text: item.deleted ? null : sliceText(charactersOf(item), 0, itemLengthMax),
+      text: item.deleted ? null : beginningOf(charactersOf(item)),
       isTied: tie?.ids.some(id => id.client === client && id.clock >= clock && id.clock < clock + item.length) ?? false,
     }
   })
   return { items, start, focus: focused - start, count: all.length }
 }
+
+const beginningOf = (text: string): string =>
+  text.length > itemLengthMax ? `${sliceText(text, 0, itemLengthMax - 1)}…` : sliceText(text, 0, itemLengthMax)
 
 /** The place of the first insert that a replica with this state vector lacks, in terms of an item that it has. */
 export function placeOfMissingInsert(text: Text, stateVector: ReadonlyMap<number, number>): Place | null {
