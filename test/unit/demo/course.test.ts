@@ -53,8 +53,8 @@ function outlineOf(source: string): string[] {
 const withoutWords = (tag: string): string =>
   tag
     .replace(/ (options|ballots)="[^"]*"/g, ' $1')
-    .replace(/ (entries|rumor|text|question|data-value|data-text)=("[^"]*"|'[^']*')/g, ' $1')
-    .replace(/(command="--(?:look-up|store|spread|insert)" value)="[^"]*"/, '$1')
+    .replace(/ (entries|rumor|text|question|data-value|data-text|data-after)=("[^"]*"|'[^']*')/g, ' $1')
+    .replace(/(command="--(?:look-up|store|spread|insert|delete)" value)="[^"]*"/, '$1')
 
 const tagsIn = (html: string): string[] => html.match(/<\/?[a-z][^>]*>/g) ?? []
 
