@@ -143,7 +143,9 @@ async function showError(
   removeMessage(button)
   const message = messageOf(text, 'span')
   messages.set(button, { message, isMistake })
-  button.after(message)
+  // Inside a paragraph, the message would split a sentence.
+  const place = button.closest('p') ?? button
+  place.after(message)
   dispatchError(source, text)
 }
 
