@@ -41,7 +41,7 @@ export const proofOfStakeActivity = defineActivity({
       only: 'page',
       parse: parseStakes,
       description:
-        'The peers’ stakes in the genesis block, in order, such as `40, 30, 20, 10`. A peer with 0 or with no entry is not a validator. By default, each has 100.',
+        'The peers’ stakes in the genesis block, in order, such as `40, 30, 20, 10`. A peer with 0 or with no entry is not a validator, and entries beyond the last peer are ignored. By default, each has 100.',
     },
     pace: {
       schema: intBetween(500, 4000),
