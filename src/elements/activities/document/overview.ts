@@ -78,7 +78,7 @@ export const overviewStyles = css`
   .whole .holders { min-inline-size: 0; }
   .whole .replica.single > .holders { flex: none; max-inline-size: 55%; }
   .whole .base .excerpt.wraps, .whole .single .excerpt.wraps { text-wrap: balance; }
-  .whole .item { flex: 0 1 auto; min-inline-size: 3.5em; }
+  .whole .item { flex: 0 1 auto; min-inline-size: max(3.5em, var(--kept-width, 0) * var(--small)); }
   .whole .item.tombstone { flex: none; }
   .whole .item .content { padding-inline: 0.5em; }
   .whole.short .item .content { padding-inline: 0.15em; }
@@ -92,6 +92,9 @@ const nameWidth = 0.62
 /** Matches `.replica.single`. */
 const singleWidthMax = 672
 const itemWidthMin = 64
+const monoWidth = 0.62
+/** A word of 12 characters and its space. */
+const keptLengthMax = 13
 const dotsMax = 40
 
 interface Canvas extends Scene<DocumentReport> {
@@ -291,12 +294,36 @@ function renderExcerpt(
   return html`<p class="excerpt ${wraps ? 'wraps' : ''}" .style=${`font-size: ${fontSize / 16}em`}>${runs.length > 0 ? content : html`<i class="quiet">${t('empty', {}, 'text')}</i>`}</p>`
 }
 
+const isStarterText = ({ author, text }: StoredItem): boolean => author === null && text !== null
+
+/** The width that shows a word which a peer wrote in full, in em of the item's type. Zero for any other item. */
+function keptWidthOf({ author, text }: StoredItem, { isShort }: Canvas): number {
+  if (author === null || text === null || text.length > keptLengthMax) return 0
+  return text.length * monoWidth + (isShort ? 0.6 : 1.3)
+}
+
+/** Whether a figure has room for these items at their narrowest. The widths match the styles. */
+function fitInRow(items: readonly StoredItem[], canvas: Canvas): boolean {
+  const [em, gap] = canvas.isShort ? [12, 3] : [13, 6]
+  const widthOf = (item: StoredItem) => (item.text === null ? 70 : Math.max(56, em * keptWidthOf(item, canvas)))
+  return items.reduce((sum, item) => sum + widthOf(item) + gap, -gap) <= canvas.width
+}
+
 function renderStored({ witness, isInSync, phase }: History, canvas: Canvas): TemplateResult {
   const { t, peers, width } = canvas
   const { stored, tie } = witness.report
   const size = Math.floor(width / (canvas.isShort ? itemWidthMin : itemWidthMin + 12))
-  const start = windowStart(stored.focus, size, stored.items.length)
+  let start = windowStart(stored.focus, size, stored.items.length)
   const items = stored.items.slice(start, start + size)
+  // Whole words need more room. The starter text gives way first, and then the end that is farther from the focus.
+  while (canvas.isFigure && items.length > 2 && !fitInRow(items, canvas)) {
+    const focus = stored.focus - start
+    const [isFirstStarter, isLastStarter] = [items[0]!, items.at(-1)!].map(isStarterText)
+    if (isFirstStarter === isLastStarter ? focus >= items.length / 2 : isFirstStarter) {
+      items.shift()
+      start++
+    } else items.pop()
+  }
   const first = stored.start + start + 1
   const range = t('items {first}–{last} of {count}', { first, last: first + items.length - 1, count: stored.count })
   const title = peers.isYou(witness.id)
@@ -318,13 +345,11 @@ function renderStored({ witness, isInSync, phase }: History, canvas: Canvas): Te
   </section>`
 }
 
-function renderItem(
-  { author, client, clock, text }: StoredItem,
-  isTied: boolean,
-  { t, peers }: Canvas,
-): TemplateResult {
+function renderItem(item: StoredItem, isTied: boolean, canvas: Canvas): TemplateResult {
+  const { author, client, clock, text } = item
+  const { t, peers } = canvas
   const hue = author === null ? 'hue-none' : peers.hueOf(author)
-  return html`<li class="item ${hue} ${text === null ? 'tombstone' : ''} ${isTied ? 'tied' : ''}">
+  return html`<li class="item ${hue} ${text === null ? 'tombstone' : ''} ${isTied ? 'tied' : ''}" .style=${`--kept-width: ${keptWidthOf(item, canvas)}`}>
     <span class="content">${text === null ? t('tombstone') : printable(text).replaceAll(' ', '␣')}</span>
     <span class="author">${author === null ? t('starter', {}, 'text') : peers.nameOf(author)}</span>
     <span class="id mono quiet" title="${client}:${clock}"><span class="client">${shortClientId(client)}</span>:${clock}</span>

@@ -28,6 +28,9 @@ import { renderArrow, renderDrawing, renderPeer } from '../frame/drawing.ts'
 const verdictMarks = { pending: '', holds: '✓ ', stalled: '■ ', violated: '✗ ' }
 
 const headingHeight = 13
+/** A label on two lines has smaller type, of which this much more fits into a line. */
+const wrappedScale = 1.18
+const wrappedHeight = 23
 
 /** A figure has no cards, so its diagram also shows the question and each replica's ballot. */
 interface Figure {
@@ -60,6 +63,8 @@ interface Layout {
 
 interface Outcome {
   readonly text: string
+  /** The same on two lines, if `text` had to be shortened. */
+  readonly lines?: readonly string[]
   readonly style: 'open' | 'good' | 'bad' | 'wrong'
 }
 
@@ -225,23 +230,45 @@ function renderLane(picture: Picture, layout: Layout, id: PeerId | null, lane: n
   const line = svg`<line class="link" x1=${left - 4} y1=${y} x2=${resultXIn(layout)} y2=${y}></line>`
   if (id === null) return svg`${line}<text class="quiet" x=${nameWidth / 2} y=${y + 4}>?</text>`
   const note = laneHeight >= (picture.figure === null ? 32 : 24) ? noteOf(picture, id, ballotWidth) : ''
+  const noteWidth = (nameWidth - 20) * 1.3
+  const notes = picture.figure !== null && laneHeight >= 40 ? ballotLinesOf(note, noteWidth) : [note]
+  const nameY = y + (note === '' ? 4 : notes.length > 1 ? -6 : -2)
   const name = hasDiscs
     ? renderPeer(peers, id, { x: nameWidth / 2, y, radius: radiusIn(layout) })
     : svg`${renderPeer(peers, id, { x: 14, y, radius: 6, notesAt: 'none' })}
-      <text class="name start strong" x="25" y=${y + (note === '' ? 4 : -2)}>${fitText(peers.nameOf(id), nameWidth - 20)}</text>
-      ${note === '' ? nothing : svg`<text class="note start quiet" x="25" y=${y + 11}>${fitText(note, (nameWidth - 20) * 1.3)}</text>`}`
-  const ballot = svg`<rect class="outcome open" x=${nameWidth} y=${y - 11} width=${ballotWidth} height="22" rx="3"></rect>
-    <text class="outcome ballot" x=${nameWidth + ballotWidth / 2} y=${y + 4.5}>${fitText(ballotOf(picture, id), ballotWidth)}</text>`
+      <text class="name start strong" x="25" y=${nameY}>${fitText(peers.nameOf(id), nameWidth - 20)}</text>
+      ${note === '' ? nothing : notes.map((text, row) => svg`<text class="note start quiet" x="25" y=${nameY + 13 + 11 * row}>${fitText(text, noteWidth)}</text>`)}`
+  const choices = ballotOf(picture, id)
+  const lines = laneHeight > wrappedHeight ? ballotLinesOf(choices, ballotWidth) : [choices]
+  const height = lines.length > 1 ? Math.min(30, laneHeight - 1) : 22
+  const ballot = svg`<rect class="outcome open" x=${nameWidth} y=${y - height / 2} width=${ballotWidth} height=${height} rx="3"></rect>
+    <text class="outcome ballot" x=${nameWidth + ballotWidth / 2} y=${y + 4.5}>${lines.length > 1 ? renderLines(lines, nameWidth + ballotWidth / 2, y, ballotWidth) : fitText(choices, ballotWidth)}</text>`
   return svg`<g class="lane">${line}${name}${ballotWidth === 0 ? nothing : ballot}${renderResult(picture, layout, id, y)}</g>`
 }
 
+/** A traitor's two ballots get a line each if they do not fit into one. */
+const ballotLinesOf = (text: string, width: number): string[] =>
+  fitText(text, width) === text ? [text] : splitAfter(text, ' /')
+
+function splitAfter(text: string, separator: string): string[] {
+  const index = text.indexOf(`${separator} `)
+  return index < 0 ? [text] : [text.slice(0, index + separator.length), text.slice(index + separator.length + 1)]
+}
+
+const renderLines = (lines: readonly string[], x: number, y: number, width: number): SVGTemplateResult[] =>
+  lines.map(
+    (line, row) =>
+      svg`<tspan x=${x} y=${y + 4 + 11 * (row - (lines.length - 1) / 2)} font-size="11">${fitText(line, width * wrappedScale)}</tspan>`,
+  )
+
 function renderResult(picture: Picture, layout: Layout, id: PeerId, y: number): SVGTemplateResult {
   const { resultWidth, laneHeight } = layout
-  const { text, style } = resultOf(picture, id, resultWidth)
+  const { text, lines, style } = resultOf(picture, id, resultWidth)
   const x = resultXIn(layout)
   const height = Math.min(36, laneHeight - 3)
+  const wraps = lines !== undefined && picture.figure !== null && height >= wrappedHeight
   return svg`<rect class="outcome ${style}" x=${x} y=${y - height / 2} width=${resultWidth} height=${height} rx="7"></rect>
-    <text class="outcome ${style}" x=${x + resultWidth / 2} y=${y + 4.5}>${text}</text>`
+    <text class="outcome ${style}" x=${x + resultWidth / 2} y=${y + 4.5}>${wraps ? renderLines(lines, x + resultWidth / 2, y, resultWidth - 4) : text}</text>`
 }
 
 function resultOf({ scene, summary, playing }: Picture, id: PeerId, width: number): Outcome {
@@ -253,14 +280,18 @@ function resultOf({ scene, summary, playing }: Picture, id: PeerId, width: numbe
   if (view === undefined) return { text: '?', style: 'open' }
   const isViolated = summary.verdict.type === 'violated'
   const mark = width < 100 ? '' : isViolated ? '✗ ' : '✓ '
-  const marked = (text: string, suffix = '') =>
-    mark + fitText(text, width - 4 - characterWidth * (mark + suffix).length) + suffix
+  const marked = (label: string, score = '') => {
+    const suffix = score && ` ${score}`
+    const fitted = fitText(label, width - 4 - characterWidth * (mark + suffix).length)
+    const text = mark + fitted + suffix
+    return fitted === label ? { text } : { text, lines: score ? [mark + label, score] : splitAfter(mark + label, ':') }
+  }
   const forked = isViolated ? forkedProposalOf(summary, id) : null
-  if (forked !== null) return { text: marked(proposalText(forked, view.options, scene)), style: 'wrong' }
+  if (forked !== null) return { ...marked(proposalText(forked, view.options, scene)), style: 'wrong' }
   if (view.phase !== 'closed' && !isViolated)
     return { text: t('{count} of {all}', { count: ballotCountOf(view), all: view.voters.length }), style: 'open' }
   const { leader, score } = tallyOf(view, t)
-  return { text: marked(leader, ` ${score}`), style: isViolated ? 'wrong' : 'good' }
+  return { ...marked(leader, score), style: isViolated ? 'wrong' : 'good' }
 }
 
 /** Conflicting ballots can add up to the same count. The replicas' side of the fork then shows that they disagree. */

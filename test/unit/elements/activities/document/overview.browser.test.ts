@@ -8,7 +8,7 @@ import { frameStyles } from '../../../../../src/elements/activities/frame/styles
 import { baseStyles } from '../../../../../src/elements/shared/base-styles.ts'
 import { memberIds } from '../../../../../src/engine/core/ids.ts'
 import { historyOf } from '../../../../../src/services/activities/document/history.ts'
-import type { DocumentReport, Version } from '../../../../../src/services/activities/document/report.ts'
+import type { DocumentReport, StoredItem, Version } from '../../../../../src/services/activities/document/report.ts'
 import { sceneOf, snapshotOf } from '../../../services/activities/scenes.ts'
 
 const phases = ['line', 'forked', 'merged'] as const
@@ -27,7 +27,7 @@ const versionOf = (word: string, editCount: number): Version => ({
 })
 
 /** The second peer is the one that goes offline. */
-function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLElement {
+function draw(count: number, phase: (typeof phases)[number], size: Size, figureItems?: StoredItem[]): HTMLElement {
   const ids = memberIds(count)
   const [base, trunk, own, merged] = [
     versionOf('old', 1),
@@ -44,7 +44,7 @@ function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLEl
     edit: { author: ids[0]!, bytes: 20 },
     fork: index === 1 && phase !== 'line' ? { base, own, isOver: phase === 'merged' } : null,
     tie: items.slice(0, 2),
-    stored: { items, start: 100, focus: 0, count: 400 },
+    stored: { items: figureItems ?? items, start: 100, focus: figureItems ? 1 : 0, count: 400 },
   })
   const scene = sceneOf(
     new Map(ids.map((id, index) => [id, reportOf(index)])),
@@ -61,7 +61,8 @@ function draw(count: number, phase: (typeof phases)[number], size: Size): HTMLEl
   Object.assign(host.style, { width: `${size.width}px`, height: `${size.height}px` })
   const root = host.attachShadow({ mode: 'open' })
   root.adoptedStyleSheets = [baseStyles, frameStyles, overviewStyles].map(({ styleSheet }) => styleSheet!)
-  render(renderOverview(snapshotOf(scene, { history: historyOf(scene), isMoving: false }), size), root)
+  const shown = { ...scene, isFigure: figureItems !== undefined }
+  render(renderOverview(snapshotOf(shown, { history: historyOf(scene), isMoving: false }), size), root)
   return root.querySelector('.replicas')!
 }
 
@@ -83,6 +84,27 @@ it.for([2, 4, 12, 40])('fits %i peers with a long text into every frame', count 
       for (const { textContent } of picture.querySelectorAll('.excerpt'))
         expect.soft(textContent, where).toMatch(/old|big|red|both/)
     }
+})
+
+it.for([
+  [' Tuesday', ' Friday'],
+  [' Thanksgiving', ' Independence'],
+])('shows%s and%s in full in a figure, next to the tombstone', words => {
+  const items = ['Essay due', ...words, null, ', at noon.'].map((text, client) => ({
+    author: memberIds(2)[client - 1] ?? null,
+    client,
+    clock: 1,
+    text,
+    isTied: false,
+  }))
+  for (const size of [{ width: 335, height: 320 }, { width: 358, height: 320 }, sizes[2]!, sizes[1]!]) {
+    const row = draw(3, 'merged', size, items).querySelector('.items')!
+    const whole = [...row.querySelectorAll('.content')].filter(part => part.scrollWidth <= part.clientWidth)
+    expect(whole.map(({ textContent }) => textContent)).toEqual(
+      expect.arrayContaining([...words.map(word => word.replace(' ', '␣')), 'tombstone']),
+    )
+    expect(row.scrollWidth).toBeLessThanOrEqual(row.clientWidth + 1)
+  }
 })
 
 it('names 12 peers', () => {

@@ -103,3 +103,17 @@ it('reports a violation if two honest replicas have different results, but not f
   expect(draw(classOf(12, differing))).toContain('Agreement violated')
   expect(draw(classOf(12, index => ({ ...differing(index), traitors: [peerId('p3')] })))).toContain('Agreement holds')
 })
+
+it.for([335, 600, 780])('shows options of 12 characters in full in a figure of %i px', width => {
+  const options = ['Manslaughter', 'Self-defense']
+  const { peers, reports } = classOf(4, () => ({ options, quorum: 3, counts: [3, 1], traitors: [peerId('p3')] }))
+  const voters = new Map([...reports].map(([id, report]) => [id, { ...report, presetChoice: 0 }]))
+  const scene = { ...sceneAmong(peers, voters), isFigure: true }
+  const summary = summarize(scene)
+  const snapshot = snapshotOf(scene, { summary, story: summary && storyOf(summary), misses: [] }, 1)
+  const figure = { question: 'What was it?', options, hasBallots: true }
+  const drawn = JSON.stringify(renderOverview(snapshot, { width, height: 320 }, figure))
+  expect(drawn).not.toContain('…')
+  expect(drawn).toContain('Self-defense')
+  expect(drawn.match(/3–1/g)).toHaveLength(3)
+})
