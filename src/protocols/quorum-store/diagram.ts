@@ -19,10 +19,12 @@ import type { QuorumStoreOptions } from './options.ts'
 import { hashOfLeaves, preferenceList, sharedLeaves } from './placement.ts'
 import type { QuorumStoreNode } from './protocol.ts'
 import type { Entries, QuorumStore } from './schemas.ts'
+import { isTrain } from './train.ts'
 
 /** Labels for the diagram. */
 export const names: DisplayNames = {
   boards: 'Platform for the {key} train (N = {n})',
+  otherKey: 'Value of “{key}” (N = {n})',
   noKey: 'No writes yet (N = {n})',
   writeQuorumOutline: 'write quorum (W = {count})',
   readQuorumOutline: '{client}’s read quorum (R = {count})',
@@ -98,9 +100,10 @@ export const diagram: ProtocolDiagram<QuorumStore, QuorumStoreNode, Memory> = {
           )
         const shown = list.slice(0, Math.max(replicas, boardsMax))
         const writers = written.get(key ?? '') ?? []
+        const title = key === null ? 'noKey' : isTrain(key) ? 'boards' : 'otherKey'
         return {
           type: 'column',
-          title: text(key === null ? 'noKey' : 'boards', { key, n: Math.min(replicas, nodes.length) }),
+          title: text(title, { key, n: Math.min(replicas, nodes.length) }),
           parts: [
             { type: 'nodes', nodes: people.map(signOf).map(withLegibleName) },
             {

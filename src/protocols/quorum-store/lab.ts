@@ -18,7 +18,7 @@ import { properties } from './properties.ts'
 import { type QuorumStoreNode, quorumStore } from './protocol.ts'
 import { n1, scenarios } from './scenarios.ts'
 import { type QuorumStore, schema } from './schemas.ts'
-import { train } from './train.ts'
+import { isTrain, train } from './train.ts'
 
 const { context: _, ...fields } = schema.requests.put.request
 
@@ -44,22 +44,26 @@ const get: RequestForm<QuorumStore, QuorumStoreNode, typeof schema.requests.get.
   requiredFields: ['client', 'key'],
   requestFor: values => ({ type: 'get', ...values }),
   describeResponse: (response, { key }) =>
-    accepts(content, response) ? describePlatforms(key, valuesOf(response as Content)) : null,
+    accepts(content, response) ? describeRead(key, valuesOf(response as Content)) : null,
 }
 
 const requestForms: RequestForms = { put, get }
 
-function describePlatforms(key: string, platforms: readonly string[]): AnswerDescription {
-  if (platforms.length === 0)
+function describeRead(key: string, values: readonly string[]): AnswerDescription {
+  if (values.length === 0)
     return {
-      sentence: msg('The read quorum has no platform for the {key}.', { key }),
+      sentence: isTrain(key)
+        ? msg('The read quorum has no platform for the {key}.', { key })
+        : msg('The read quorum has no value for “{key}”.', { key }),
       isNegative: true,
     }
-  const platform = platforms
+  const value = values
     .slice(1)
-    .reduce<string | Text>((first, second) => msg('{first} or {second}', { first, second }), platforms[0]!)
+    .reduce<string | Text>((first, second) => msg('{first} or {second}', { first, second }), values[0]!)
   return {
-    sentence: msg('The {key} leaves from platform {platform}.', { key, platform }),
+    sentence: isTrain(key)
+      ? msg('The {key} leaves from platform {platform}.', { key, platform: value })
+      : msg('The value of “{key}” is {value}.', { key, value }),
   }
 }
 

@@ -62,6 +62,12 @@ test('each key shows its own write quorum', () => {
   expect(shown(session)).toMatchObject({ title: 'Platform for the 8:44 train (N = 3)', told: [n1, n2] })
 })
 
+test('a key that is not a departure time gets a neutral title', () => {
+  const session = afterScript()
+  request(session, n3, 'put', { key: 'room', value: 'B12' })
+  expect(shown(session).title).toBe('Value of “room” (N = 3)')
+})
+
 test('a refused read clears the previous read quorum and is announced as refused', () => {
   const session = afterScript()
   session.perform({ type: 'fault', fault: { type: 'partition', groups: [[n1, n2], [n3]] } })
