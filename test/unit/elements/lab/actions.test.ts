@@ -18,6 +18,7 @@ import { requestFormsOf, type SentRequest } from '../../../../src/lab/interactiv
 import type { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../../src/lab/key-moments.ts'
 import { LocalizedFormatter } from '../../../../src/lab/localized-formatter.ts'
+import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import { englishLabTexts } from '../../../../src/lab/texts.ts'
 import { english } from '../../../../src/locales/translator.ts'
 import { checkParameters, SettingError } from '../../../../src/services/activities/definition.ts'
@@ -45,6 +46,23 @@ function request(session: LabSession, name: string, values?: unknown, peer = '')
 }
 
 const raftWithLeader = async () => (await openAtMoment('raft', {}, 'Election', 'en')).session
+
+test('in the healthy cluster that the docs recommend, crashing the leader causes one election', async () => {
+  const session = await openFromAttributes('raft', { scenario: 'calm', nodes: '5', seed: '7' }, 'highlight')
+  inject(session, 'crash', { peer: 'leader' })
+  const { run } = session
+  if (!(run instanceof SimulatedRun)) throw new Error('Expected a simulation')
+  run.advanceTo(3_000)
+  const { events } = run.history
+  expect(events.filter(({ type }) => type === 'fault')).toHaveLength(1)
+  const emitted = events
+    .flatMap(event => (event.type === 'step' ? event.effects : []))
+    .flatMap(effect => (effect.type === 'emit' && effect.event.type !== 'committed' ? [effect.event] : []))
+  expect(emitted).toEqual([
+    { type: 'becameLeader', term: 1 },
+    { type: 'becameLeader', term: 2 },
+  ])
+})
 
 describe('node references', () => {
   test.each([
