@@ -18,11 +18,19 @@ import { SwarmChoice } from './swarm-choice.ts'
 
 type Stage =
   | { readonly type: 'open'; readonly hint?: string }
-  | { readonly type: 'waiting'; readonly listening: AbortController }
+  | {
+      readonly type: 'waiting'
+      readonly listening: AbortController
+      readonly isOverdue?: boolean
+      readonly hasResult?: boolean
+    }
   | { readonly type: 'checked'; readonly outcome?: Outcome }
 
 /** A formula renderer repeats its text in a hidden copy and in an annotation. */
 const notInPrompt = 'swarm-choice, [slot], script, style, [aria-hidden=true], annotation'
+
+/** Some results follow their command by a few seconds, and others never come in the widget's current state. */
+const overdueMs = 6000
 
 /** The connected questions, from the first to connect, and the pages under which they save their answers. */
 const pagesOfQuestions = new Map<SwarmQuestion, string>()
@@ -238,6 +246,9 @@ export class SwarmQuestion extends LitElement {
     reveal(widget)
     try {
       if (!signal.aborted) await performCommand(widget, this.command, this.#commandValue, this.dataset)
+      setTimeout(() => {
+        if (!signal.aborted && this.stage.type === 'waiting') this.stage = { ...this.stage, isOverdue: true }
+      }, overdueMs)
     } catch (error) {
       if (signal.aborted) return
       // The reader has reset the widget.
@@ -277,13 +288,14 @@ export class SwarmQuestion extends LitElement {
   }
 
   readonly #onResult = (event: Event): void => {
-    if (event.target !== this.#widget) return
+    const { stage } = this
+    if (event.target !== this.#widget || stage.type !== 'waiting' || stage.hasResult) return
     const { t } = this.#localize
     const { field } = this
     const detail = event instanceof CustomEvent && isRecord(event.detail) ? event.detail : {}
     const outcome = detail[field]
     if (isOutcome(outcome) && (this.#choices.length > 0 || outcome === null || typeof outcome === 'number'))
-      this.#check(outcome)
+      void this.#checkOnceShown(outcome, stage)
     else
       this.#fail(
         findUnknownField({ event: this.#eventName, field }, detail, t) ??
@@ -291,6 +303,14 @@ export class SwarmQuestion extends LitElement {
             ? t('The field “{field}” is not a number, so this prediction needs choices.', { field })
             : t('The field “{field}” cannot be predicted, because it is not a single value.', { field })),
       )
+  }
+
+  /** An activity replays in slow motion what has already happened, and the verdict must not give away its ending. */
+  async #checkOnceShown(outcome: Outcome, stage: Stage & { readonly type: 'waiting' }): Promise<void> {
+    this.stage = { ...stage, hasResult: true }
+    const widget: (HTMLElement & { untilReplayed?(): Promise<void> }) | null = this.#widget
+    await widget?.untilReplayed?.()
+    if (!stage.listening.signal.aborted) this.#check(outcome)
   }
 
   #fail(message: string): void {
@@ -476,7 +496,10 @@ export class SwarmQuestion extends LitElement {
       const waiting = this.command
         ? t('Your prediction is locked in. Waiting for the result…')
         : t('Your prediction is locked in. Now try it out, and the next result will be compared with it.')
-      const hint = stage.type === 'waiting' ? waiting : stage.hint
+      const overdue = t(
+        'The action has finished, but has not led to this result yet. You can keep experimenting, or cancel.',
+      )
+      const hint = stage.type === 'open' ? stage.hint : stage.isOverdue && !stage.hasResult ? overdue : waiting
       return hint === undefined ? nothing : html`<p part="result" class="result hint">${hint}</p>`
     }
     const isRight = this.#isRight(stage.outcome)

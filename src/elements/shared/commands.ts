@@ -2,7 +2,7 @@
 
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import { type Action, checkParameters, SettingError } from '../../services/activities/definition.ts'
+import { type Action, ActionError, checkParameters, SettingError } from '../../services/activities/definition.ts'
 import { isElementName, loadElement } from '../element-loaders.ts'
 import { dispatchError, likelyMeant, messageOf, suggestionFor, translatorOf } from './author-errors.ts'
 import { sendCommand } from './frame-messages.ts'
@@ -142,6 +142,8 @@ async function showError(
   const text = describeError(error, t)
   removeMessage(button)
   const message = messageOf(text, 'span')
+  // An action that is impossible at the moment is an ordinary part of the page, for the reader.
+  if (error instanceof ActionError) message.style.cssText = 'display: block; margin: 0.5em 0; font-style: italic'
   messages.set(button, { message, isMistake })
   // Inside a paragraph, the message would split a sentence.
   const place = button.closest('p') ?? button

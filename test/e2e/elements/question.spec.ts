@@ -85,6 +85,22 @@ test('hides and reports an explanation that a paragraph has cut off', { tag: '@f
   await expect(page.getByText('two replicas')).toBeHidden()
 })
 
+test('says when a command has not led to the predicted result', { tag: '@full' }, async ({ page }) => {
+  await openPage(
+    page,
+    `<swarm-gossip id="rumors" peers="2" compact></swarm-gossip>
+    <swarm-question name="reach" for="rumors" event="rumor" field="reached" command="--heal">How many?</swarm-question>
+    <button commandfor="rumors" command="--spread">Spread</button>`,
+  )
+  await page.getByLabel('Your answer').fill('2')
+  await page.getByRole('button', { name: 'Predict' }).click()
+  await expect(page.getByRole('status')).toContainText('has not led to this result yet')
+  await page.getByRole('button', { name: 'Spread' }).click()
+  await expect(page.getByRole('status')).toHaveText('Correct. Result: 2.')
+  // The replay has ended by the time of the verdict.
+  expect(await page.locator('[part=caption]').textContent()).toMatch(/^After one hop/)
+})
+
 test('checks a prediction against the next event of its own widget', async ({ page }) => {
   await openPage(
     page,

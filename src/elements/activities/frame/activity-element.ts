@@ -191,6 +191,12 @@ export abstract class ActivityElement<ItsTour extends Tour> extends LitElement {
     this.#topBar.closePanel()
   }
 
+  /** Resolves when the diagram has caught up with the events, or the activity has stopped. @internal */
+  async untilReplayed(): Promise<void> {
+    const session = this.#tour?.session
+    await session?.waitFor(() => !session.snapshot?.replay.isPlaying).catch(() => {})
+  }
+
   override connectedCallback(): void {
     super.connectedCallback()
     void this.updateComplete.then(() => this.#observeOverview())
