@@ -63,7 +63,9 @@ test('every live example starts without an error @full', async ({ page }) => {
   await page.addInitScript(() => addEventListener('swarm-error', event => console.error((event as CustomEvent).detail)))
   for (const slug of docsSections.flatMap(({ slugs }) => slugs)) {
     await page.goto(urlOf(slug))
-    for (const element of await page.locator('.example-result > :not(p, button)').all()) {
+    for (const element of await page
+      .locator(':is(.example-result, .example-result > details) > :not(p, button, details, summary)')
+      .all()) {
       await element.evaluate(element => element.scrollIntoView())
       // Some elements, such as <swarm-files>, stay empty until the reader joins a room.
       await expect(element, slug).toHaveJSProperty('hasUpdated', true)
