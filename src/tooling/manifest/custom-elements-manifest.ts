@@ -86,7 +86,11 @@ const themeAttribute = {
 
 function readCssProperties() {
   const tokens = readFileSync(join(source, 'diagrams/tokens.ts'), 'utf8').matchAll(/var\((--swarm-[\w-]+), (.*)\);/g)
-  return [...tokens].map(([, name, value]) => ({ name: name!, default: value! }))
+  // A compact element sets `--page-ground` for itself, so it is no part of the default that authors see.
+  return [...tokens].map(([, name, value]) => ({
+    name: name!,
+    default: value!.replace(/^var\(--page-ground, (.*)\)$/, '$1'),
+  }))
 }
 
 /** All elements ship in one module, so references to source files are left out. */
