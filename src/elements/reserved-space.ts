@@ -68,5 +68,5 @@ ${Object.entries(narrowHeights)
   .join('\n')}
 :where(:is(${activities})[compact]:not(:defined, [challenge])) { min-block-size: 0 }
 ${Object.entries(figureHeights).map(reservedFigureCss).join('\n')}
-:where(:is(swarm-lab, ${activities}, ${others}):not(:only-child, [slide], ${slideSelector} *)) { margin-block: 16px }
+:where(:is(${activities}):not(:only-child, [slide], ${slideSelector} *)) { margin-block: 16px }
 `

@@ -82,7 +82,8 @@ test('an iframe embeds a lab and reports its height to the parent page', async (
     .frameLocator('iframe')
     .locator('html')
     .evaluate(html => Math.ceil(html.getBoundingClientRect().height))
-  expect((await heard())[1]).toEqual({ type: 'tabswarm-height', height })
+  const first = (await heard()).find(message => 'type' in message && message.type === 'tabswarm-height')
+  expect(first).toEqual({ type: 'tabswarm-height', height })
 })
 
 test('a lab works in a sandboxed iframe without storage', async ({ page }) => {

@@ -497,7 +497,7 @@ test.describe('accessibility', () => {
       await page.emulateMedia({ colorScheme })
       for (const path of ['', 'demo/lab.html', 'demo/docs/pages/swarm-lab.html', 'demo/embed.html']) {
         await page.goto(`${pages.origin}${path}?lang=${language}`)
-        await page.locator('swarm-lab').scrollIntoViewIfNeeded()
+        await page.locator('swarm-lab').first().scrollIntoViewIfNeeded()
         await expect(page.locator('swarm-lab .tabs').first()).toBeVisible()
         expect(await findAccessibilityViolations(page), path).toEqual([])
       }

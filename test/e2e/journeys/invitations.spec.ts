@@ -41,9 +41,9 @@ test('inviting a device keeps the peers and the values of the DHT', async ({ new
   await host.keyboard.press('Enter')
   await expect(overviewOn(host).getByRole('img', { name: /stores “/ })).toHaveCount(2)
   // Every activity keeps its state in the rooms of the page's peers.
-  const rooms = await host
-    .locator('swarm-dht')
-    .evaluateHandle((dht: any) => dht.swarm.peers.map(({ room }: any) => room))
+  await host.getByRole('button', { name: 'Network', exact: true }).click()
+  const rooms = await host.locator('swarm-dht swarm-inspector').evaluateHandle(({ source }: any) => source.rooms)
+  await host.getByRole('button', { name: 'Diagram', exact: true }).click()
 
   const guest = await newDevice()
   await guest.goto(await inviteToSwarm(host))
