@@ -109,7 +109,7 @@ const unsavedResets = new Map<string, number>()
 const resetsKeyOf = (request: SwarmRequest) => `tabswarm resets of swarm ${request.name} ${siteOf(request)}`
 const resetsAt = (key: string) => unsavedResets.get(key) ?? load('localStorage', key, uint) ?? 0
 
-/** From now on, this request for a page's swarm leads to a new one, also after a reload. */
+/** Replaces the page's swarm for this request with a new one. The change survives a reload. */
 export function discardSwarm(request: SwarmRequest): void {
   const key = resetsKeyOf(request)
   const count = resetsAt(key) + 1
